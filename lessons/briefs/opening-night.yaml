@@ -67,13 +67,13 @@ decisions:
     about: How many replicas must have a sale before the fan is told yes. Two are in London, and one is in Sydney.
     values:
       - { id: all, label: all three }
-      - id: majority
-        drawback: In a partition, Sydney cannot buy. For the seats you chose consistency (CP).
-        set: { parts.db.replication: majority }
       - id: any
         label: any one
         about: The nearest replica sells a seat by itself, and tells the others later. There is no leader, so pages ask the nearest replica too.
         set: { parts.db.replication: multi-primary, parts.db.conflicts: merge }
+      - id: majority
+        drawback: In a partition, Sydney cannot buy. For the seats you chose consistency (CP).
+        set: { parts.db.replication: majority }
 
   - id: reads
     label: a page asks

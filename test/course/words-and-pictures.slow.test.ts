@@ -43,7 +43,7 @@ describe('words agree with the picture', () => {
   it.each([
     ['base/eventual-consistency', 'a-tighter-bound', 'l l', 'Without a bound'],
     ['base/eventual-consistency', 'a-tighter-bound', 'l l l', 'the bound had not run'],
-    ['fallacies/administrator', 'change-without-a-gap', 'g', 'Only side by side uses the planned gap.'],
+    ['fallacies/administrator', 'change-without-a-gap', 'g', 'A swap at once ignores the planned gap.'],
     ['base/eventual-consistency', 'the-concert-moves', 'w space', 'Until it reached n5'],
     ['base/eventual-consistency', 'the-concert-moves', 'w space r', 'Bob gets 8pm, because'],
     ['base/eventual-consistency', 'after-the-repair', 'f', 'Faster syncs help only'],

@@ -123,8 +123,7 @@ words:
     refused: no taxi,
     unanswered: no taxi,
   }
-called:
-  {
+called: {
     office: the office,
     phone: Alice's phone,
     diary: the office, # one name, so that a fault strikes both programs of the computer

@@ -71,7 +71,7 @@ panels:
         - - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: asks…, when: bob.read open }
           - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
-          - { text: awaits ★'s OK, when: 'measure fact "gate?" of n2 >= 1 and not n2 is leader' }
+          - { text: not shown yet, when: 'measure fact "gate?" of n2 >= 1 and not n2 is leader' }
           - { text: not shown yet, when: 'measure fact "gate?" of n2 >= 1' }
       n3:
         - Carol

@@ -31,7 +31,12 @@ panels:
       - text: no canary
         anyRun: true
         when: not knob verdict=none and users ok and not ever (knob deployed=one or knob deployed=two or knob deployed=three)
-      - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad, anyRun: true }
+      - {
+          text: "canary missed it, rolled back",
+          when: knob verdict=passed and knob deployed=none,
+          tint: bad,
+          anyRun: true,
+        }
       - text: canary caught it, rolled back
         anyRun: true
         when: measure calls of recs >= 10 and knob verdict=pending and knob deployed=none and recs is down

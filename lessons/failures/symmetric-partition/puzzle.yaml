@@ -79,7 +79,7 @@ knobs:
       two: { label: "2" }
 
 puzzle:
-  say: Take orders on all days
+  say: Survive three bad days
   days:
     berlin: { say: Berlin is isolated, knobs: { day: berlin }, do: p@600 w@1200 }
     rome: { say: Rome is isolated, knobs: { day: rome }, do: P@600 w@1200 }

@@ -174,7 +174,7 @@ panels:
       - label: failed sales
         marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
     notes:
-      - - { text: Only side by side uses the planned gap., when: knob method=swap }
+      - - { text: A swap at once ignores the planned gap., when: knob method=swap }
         - Each must trust what the other shows.
   rotation:
     kind: timeline

@@ -24,7 +24,7 @@ question:
     - say: Limiting the backup to {{speed * share / 100}} MB/s
       run: { knobs: { change: limit } }
       why: >-
-        A queue builds only while data arrives faster than it leaves. Just below the link's speed, the slowest call takes
+        The limit spreads the data out evenly, and a queue builds only while data arrives faster than it leaves. The slowest call takes
         {latency of calls max|ms}.
 nodes:
   calls: { role: client }

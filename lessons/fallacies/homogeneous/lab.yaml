@@ -466,7 +466,7 @@ goals:
       - when: alice.put fail
         because: This server cannot read UTF-8, so it refuses the name rather than garble it.
     tips:
-      - Bob reads Latin-1, whatever he is sent. Who can convert the name?
+      - Bob reads Latin-1, and the server converts nothing. Who else can?
       - Leave the server alone, and let Alice's app find out what it accepts.
       - Set "her app" to "negotiates".
     solution: { knobs: { scene: letters, app: negotiates }, do: n@500, untilMs: 3000 }

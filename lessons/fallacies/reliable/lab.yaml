@@ -84,7 +84,7 @@ panels:
       - text: "One call charges ($). 26 repeat its key (=)."
         when: knob numbers=on and measure calls of bank = 27 and bank has charged=30 and alice unknown
         tint: lit
-      - text: "Pauses before retries: 0.1 s, then 0.2 s."
+      - text: "Pauses after a timeout: 0.1 s, then 0.2 s."
         when: knob attempts=paused and knob numbers=on
         tint: lit
       - {

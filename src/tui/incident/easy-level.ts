@@ -109,11 +109,9 @@ const remedyOption = (state: EasyState, guess: IncidentCause, remedy: RemedyName
 
 const remedyMenu = (state: EasyState, guess: IncidentCause, preface: string): IncidentPage => {
   const remedies = remediesFor(state.simulation.incident, guess)
-  // Printed sheets name the remedy, so its label has to stay.
-  const terms = remedies.includes('retryBudget') ? ['Backoff spaces retries out, and a budget caps them.'] : []
   return {
     heading: 'What do you do?',
-    paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation), ...terms],
+    paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation)],
     options: remedies.map(remedy => remedyOption(state, guess, remedy)),
   }
 }
@@ -152,7 +150,7 @@ const debriefPages = (context: ScreenContext, state: EasyState): readonly Incide
   const wrong = [...new Set(guessedCauses)].filter(guess => guess !== cause).slice(-2)
   const guesses =
     wrong.length === 0 ? ['✓ Your first diagnosis was right.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
-  const leads = `These were coincidences: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
+  const leads = `Not the cause: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
   return [
     {
       heading: '✓ The shop has recovered',

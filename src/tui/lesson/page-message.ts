@@ -51,7 +51,7 @@ export const promptOf = (state: LessonState, hasTurnedSwitch = false): Line | nu
   if (isPlaying(run) || own === '') return null
   if (own !== null) return withSpace(own)
   if (moveModeOf(run.direction) === 'lined-up' && run.session.moves.length === 0 && run.story.length === 0)
-    return withSpace('Here your moves wait until you press')
+    return withSpace('Time and your moves wait until you press')
   return waitingLine(state)
 }
 

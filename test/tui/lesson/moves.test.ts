@@ -49,7 +49,7 @@ describe('on a page whose moves play at once', () => {
 
 describe('on a page whose moves wait for space', () => {
   it('the page says before the first move that moves wait for space', () => {
-    expect(page('').words).toContain('Here your moves wait until you press space.')
+    expect(page('').words).toContain('Time and your moves wait until you press space.')
   })
 
   it('moves stand in a numbered list until space', () => {

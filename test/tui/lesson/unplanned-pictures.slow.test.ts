@@ -113,7 +113,7 @@ test('failed requests are counted', () => {
 
 test.each([
   ['failures/crash', 'copy-first', 'k e', /○ n2 fills its new disk/],
-  ['cap/consistency', 'the-wrong-gate', 'w w s', /gate 3 stored,.*\n.*awaits ★'s OK/],
+  ['cap/consistency', 'the-wrong-gate', 'w w s', /gate 3 stored,.*\n.*not shown yet/],
   ['onward/game-day', 'you-break-it-first', 'k r', /✗ no request fails +web timed out/],
   ['challenges/physical-clocks', 'your-turn', 'w', /door locked/],
   ['scaling/caching', 'your-turn', 's w s s r', /✗ The replica got \$12 before/],
