@@ -183,13 +183,13 @@ describe('the layers', () => {
   })
 
   it('give the command line the rules of play from below the screens, which it opens only to measure or print them', () => {
-    const screens = /^src\/tui\/(lesson|lesson-screen|quiz|sandbox|workshop)\//
+    const screens = /^src\/tui\/(lesson|lesson-screen|page-check|quiz|sandbox|workshop)\//
     const drawers = ['src/cli/commands/lesson/check-lessons.ts', 'src/cli/commands/lesson/outcome-subjects.ts']
     const commands = sources.filter(file => layerOf(file) === 'cli')
     expect(offences(commands, file => dependencies.get(file)!.filter(target => screens.test(target)))).toEqual([
-      `${drawers[0]}: src/tui/lesson/page-problems.ts`,
+      `${drawers[0]}: src/tui/page-check/page-problems.ts`,
       `${drawers[1]}: src/tui/lesson/lesson-state.ts`,
-      `${drawers[1]}: src/tui/lesson/page-problems.ts`,
+      `${drawers[1]}: src/tui/page-check/page-problems.ts`,
       `${drawers[1]}: src/tui/sandbox/experiment-lines.ts`,
       `${drawers[1]}: src/tui/sandbox/sandbox-state.ts`,
     ])

@@ -16,7 +16,7 @@ import { runLab } from '../../src/lab/run/run-lab.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/lab/tasks/lab-evaluator.ts'
 import { loadLabDefinition } from '../../src/loading/load-lab.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
-import { findPageProblems } from '../../src/tui/lesson/page-problems.ts'
+import { findPageProblems } from '../../src/tui/page-check/page-problems.ts'
 
 const text = readFileSync('docs/conditions.md', 'utf8')
 const blocks = [...readFileSync('docs/tutorial.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(

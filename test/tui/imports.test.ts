@@ -29,6 +29,7 @@ const FOLDERS = [
   'what-if',
   'lesson',
   'hands-on',
+  'page-check',
   'quiz',
   'workshop',
   'route',

@@ -94,7 +94,7 @@ function* onLetter(state: HandsOnState, key: PressedKey): Sliced<HandsOnTransiti
   return yield* knob ? onSwitch(state, knob, 1) : letPersonAct(state, moveOf(scene.baseline.lab, letter))
 }
 
-/** An experiment is not saved, and enter is also the key that chooses and skips, so it is easily pressed once too often. */
+/** An experiment is not saved, and enter also chooses and skips, so it is easily pressed once too often. */
 const goOn = (state: HandsOnState, wasWarned: boolean): HandsOnTransition =>
   wasWarned || (state.scene.goal && hasWon(state.scene.goal, state.run.session))
     ? { state, leaves: 'back', keyForPage: 'enter' }

@@ -102,7 +102,7 @@ const fallacyLines = (track: Track, { progress, theme }: ScreenContext, columns:
   ]
 }
 
-/** What the learner did on a route and, if it visits the fallacies, a list of them all. The recap needs spare `rows`. */
+/** What the learner did on a route, its recap if that fits and, if it visits the fallacies, a list of them all. */
 export const routeSummaryBlocks = (
   route: Route,
   context: ScreenContext,

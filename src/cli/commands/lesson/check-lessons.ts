@@ -3,7 +3,7 @@ import type { Course } from '../../../course/catalogue/course-content.ts'
 import { findUnwinnableGoals } from '../../../course/play/lesson-games.ts'
 import { createLabEvaluator, type LabEvaluator } from '../../../lab/tasks/lab-evaluator.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
-import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
+import { findPageProblems } from '../../../tui/page-check/page-problems.ts'
 
 /**
  * Adds the rules that need the UI's code: a lab must not bind a reserved key, and a page must fit the screen. The

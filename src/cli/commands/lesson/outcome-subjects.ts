@@ -11,7 +11,7 @@ import { gameOfExperiment } from '../../../player/experiment-game.ts'
 import type { Game } from '../../../player/game.ts'
 import type { AppScreen } from '../../../tui/app/model.ts'
 import { lessonStateOf } from '../../../tui/lesson/lesson-state.ts'
-import { hasRoomForVerdict } from '../../../tui/lesson/page-problems.ts'
+import { hasRoomForVerdict } from '../../../tui/page-check/page-problems.ts'
 import { hasRoomInExperiment } from '../../../tui/sandbox/experiment-lines.ts'
 import { openExperiment } from '../../../tui/sandbox/sandbox-state.ts'
 

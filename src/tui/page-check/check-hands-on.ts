@@ -9,8 +9,8 @@ import { formatCommand } from '../../lab/language/command-text.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import { requestsIn } from '../../player/hands-on/plan.ts'
 import { sceneOfPage } from '../hands-on/page-scene.ts'
+import { type LessonState, offeredKeyFor } from '../lesson/lesson-state.ts'
 import { isSchematicPath } from '../what-if/what-if-picture.ts'
-import { type LessonState, offeredKeyFor } from './lesson-state.ts'
 
 /** A person's key may share its letter with a move that makes the same requests, because nothing is lost. */
 const hiddenKeyErrors = (state: LessonState): readonly LabError[] => {

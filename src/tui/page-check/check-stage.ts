@@ -7,11 +7,11 @@ import { finalRunsOf } from '../../course/play/final-runs.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { runToCompletion } from '../../kernel/sliced.ts'
 import type { StageRun } from '../../player/stage-run.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
 import { plainText } from '../line.ts'
 import { PICTURE_LAYOUT } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
-import type { LessonState } from './lesson-state.ts'
 
 const layout = PICTURE_LAYOUT
 const theme = createTheme({ colour: false, unicode: true })
