@@ -17,8 +17,8 @@ const panel = z.strictObject({
 const request = z.strictObject({
   key: z
     .string()
-    // cspell:disable-next-line
     .regex(
+      // cspell:disable-next-line
       /^(?![kpdhqtuyKPDHUV])[A-Za-z]$/,
       'choose one letter other than k, p, d, h and their capitals (the faults), or q, t, u, y, U and V (the app)',
     )
