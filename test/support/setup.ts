@@ -1,4 +1,5 @@
 import { relative } from 'node:path'
+import { setImmediate } from 'node:timers'
 import { afterAll, afterEach, beforeEach, expect, inject, vi } from 'vitest'
 import { cleanUp } from './clean-up.ts'
 import { noteIdle, noteRunning } from './hanging-tests.ts'
@@ -11,3 +12,7 @@ afterAll(() => noteIdle(folder))
 
 // A helper is loaded once for all files that share a process, so a hook in it would serve only the first of them.
 afterEach(cleanUp)
+
+// React lets go of what it has drawn only in the next turn of the event loop, which synchronous tests never reach.
+const realSetImmediate = setImmediate
+afterEach(() => new Promise(resolve => realSetImmediate(resolve)))
