@@ -127,7 +127,7 @@ it.each([
     trial.press('enter')
     if (stateOf(trial).choices.queue === 'yes' && round === rounds - 1)
       expect(textOf(trial)).toContain('Nothing destroys the disk of the queue')
-    trial.press('enter')
+    trial.readOn().press('enter')
   }
   expect(trial.screen.kind).toBe(played === rounds ? 'briefs' : 'design')
   expect(trial.model.progress.designs.get(id)?.solved.size).toBe(played)

@@ -154,7 +154,7 @@ describe('the result', () => {
     const reasoned = ['fallacies round-trips', 'fallacies two-caches']
     expect(answerRight(reasoned)).toMatch(/No mistakes in this round: "Latency is zero".*too little evidence/s)
     const third = answerRight([...reasoned, 'fallacies locked-row'])
-    expect(third).toContain('You might skip: Latency is zero')
+    expect(third).toContain('You might skip: "Latency is zero"')
     expect(third).not.toContain('too little evidence')
   })
 

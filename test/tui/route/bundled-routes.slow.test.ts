@@ -124,7 +124,8 @@ describe.each(course.index.routes)('the route $id', route => {
       trial.events.flatMap(({ kind, lesson, goal }) => (kind === 'goal-reached' ? lesson + goal : [])),
     )
     expect(textOn(trial)).toContain(`Route finished ✓ ${goals.size} goals${puzzles ? ` ★ ${puzzles} puzzle` : ''}`)
-    for (const { title } of route.next) expect(trial.rows.join()).toContain(title)
+    const menu = trial.rows.join() + trial.press('end').rows.join()
+    for (const { title } of route.next) expect(menu).toContain(title)
     expect(statusOfRoute(route, trial.model.progress)).toBe('finished')
     expect(trial.events.filter(({ kind }) => kind === 'lesson-finished')).toEqual([])
   })
@@ -194,7 +195,7 @@ it('enter leads from the last page of the essentials through its finale to the q
   const route = course.index.routes.find(({ id }) => id === 'essentials')!
   const trial = new DesignTrial(course).openRoute(route, pagesOfRoute(route).at(-1)!)
   expect(textOn(trial.press('enter enter'))).toContain('now you run the shop')
-  trial.press('enter right right down right down right down right down right space')
+  trial.press('enter right right down right down right right down right down right space')
   expect(textOn(trial.press('enter'))).toContain('You have solved "Five bad days"')
   expect(trial.press('enter').screen.kind).toBe('quiz')
 })
