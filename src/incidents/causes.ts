@@ -44,7 +44,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       majorities: 'web still sends requests to the dead db.',
     },
     explanation:
-      '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too. A pulled cable would have looked the same.',
+      '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too.',
     expectedEvidence: 'one db would report no metrics at all',
     preventionAdvice: 'Let web check the health of the dbs and skip a silent one.',
     tips: [

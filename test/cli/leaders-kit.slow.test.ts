@@ -60,5 +60,5 @@ test('the notes have the questions of the quiz, their working, and what the auth
   expect(notes.match(/@ q\d [^@]+\? \(Fallacy \d\)/g)).toHaveLength(8)
   expect(notes).toMatch(/@ q4 [^@]+at 20 h[^@]+from 25 h[^@]+at 40 h[^@]+until 45 h/)
   expect(notes).toMatch(/Page 1\.3.*\$30 instead of \$810.*Page 2\.1/)
-  expect(notes).toMatch(/Page 6\.2.*maintenance window.*Page 6\.3/)
+  expect(notes).toMatch(/Page 6\.2.*Follow the bank and the depot.*Page 6\.3.*maintenance window/)
 })

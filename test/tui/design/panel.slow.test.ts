@@ -48,7 +48,7 @@ it.each([100, 140])('both pictures of a report keep their verdict and their caus
 
 it("the board gives a day's own target, and describes the first day that fails", () => {
   const trial = openRound('opening-night', 1, '', { columns: 140, rows: 14 })
-  const board = textOf(trial.press('right right down right down right space'))
+  const board = textOf(trial.press('right right down right down right right space'))
   expect(board).toMatch(/needed +90 % +40-90 %/)
   expect(board).toContain('Day 3 needs 40 % of the orders.')
   expect(board).toContain('the last seat no load')

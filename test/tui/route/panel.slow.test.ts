@@ -55,7 +55,7 @@ const TASKS = {
       .play()
   },
   design(trial) {
-    trial.readOn().press('enter right right down right down right down right down right space')
+    trial.readOn().press('enter right right down right down right right down right down right space')
     expect(trial.rows.join()).toContain('Your design passes')
     expect(trial.press('enter').readOn().rows.at(-1)).toMatch(/enter next: .*quiz/)
   },
