@@ -25,11 +25,14 @@ const ACTIONS = 4
 
 const experimentOf = trial => (trial.screen.kind === 'hands-on' ? trial.screen.state : null)
 
-const expectToFit = trial => {
+/** ASCII mode keeps letters, and this lesson is about what becomes of them in another encoding. */
+const withoutOwnLetters = (text, lessonId) => (lessonId === 'fallacies/homogeneous' ? text.replace(/[üÃ¼]/g, '') : text)
+
+const expectToFit = (trial, page) => {
   const { columns, rows } = trial.model.terminalSize
   expect(trial.rows.length).toBeLessThanOrEqual(rows)
   expect(trial.rows.filter(row => stringWidth(row) > columns || /undefined|NaN|\[object/.test(row))).toEqual([])
-  if (!trial.model.theme.unicode) expect(trial.rows.join('')).toMatch(/^[ -~]*$/)
+  if (!trial.model.theme.unicode) expect(withoutOwnLetters(trial.rows.join(''), page.lesson.id)).toMatch(/^[ -~]*$/)
 }
 
 /** A small screen shows one pane at a time, and a notice lasts only until the next key. */
@@ -47,7 +50,7 @@ const act = (trial, page, pick) => {
   )
   if (experimentOf(trial)?.list) {
     trial.press(pick(['down', 'up', 'down down left', 'home', 'right down', 'left left']))
-    expectToFit(trial)
+    expectToFit(trial, page)
     trial.press('enter')
     if (experimentOf(trial)?.list) trial.press('escape')
   }
@@ -72,7 +75,7 @@ const tinker = (trial, seed) => {
   for (let count = 1; count <= ACTIONS; count++) {
     const [before, steps] = [panesOf(trial), experimentOf(trial)?.past.length ?? 0]
     act(trial, page, pick)
-    expectToFit(trial)
+    expectToFit(trial, page)
     const hasActed = (experimentOf(trial)?.past.length ?? 0) > steps
     if (!hasActed || count % 2 !== seed % 2 || trial.events.length > savedBefore) continue
     const after = panesOf(trial)
