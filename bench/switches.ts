@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { currentPageOf } from '../src/course/play/page-position.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
+import { layoutOf } from '../src/tui/screen/layout.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { Trial } from '../test/tui/app/trial.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
@@ -22,7 +23,7 @@ interface Target {
   readonly result: readonly string[]
 }
 
-const STAGE_COLUMN = 46
+const STAGE_COLUMN = layoutOf(SIZE).proseColumns + 2
 
 /** The switch, the time bar and the current try. The rest depends on whether the opening try was ready in time. */
 const resultRowsOf = (rows: readonly string[]): string[] =>
