@@ -72,7 +72,7 @@ const tinker = (trial, seed) => {
   const pick = items => items[numbers.pop() % items.length]
   const page = trial.lesson
   const [pageBefore, savedBefore] = [panesOf(trial), trial.events.length]
-  for (let count = 1; count <= ACTIONS; count++) {
+  for (let count = 1; count <= sweepSize({ whole: ACTIONS, sampled: 3 }); count++) {
     const [before, steps] = [panesOf(trial), experimentOf(trial)?.past.length ?? 0]
     act(trial, page, pick)
     expectToFit(trial, page)
