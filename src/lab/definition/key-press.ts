@@ -7,3 +7,7 @@ export const labKeyBindingOf = ({ keys }: Lab, command: Command): LabKeyBinding 
 
 export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
   labKeyBindingOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]
+
+/** The commands, with each key press replaced by what its key does. */
+export const partsOf = (lab: Lab, commands: readonly Command[]): readonly Command[] =>
+  commands.flatMap(command => expandKeyPress(lab, command).map(part => part.do))

@@ -3,7 +3,7 @@
 
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
-import { expandKeyPress } from '../../lab/definition/key-press.ts'
+import { partsOf } from '../../lab/definition/key-press.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ResolvedRunDefinition } from '../../lab/definition/tasks.ts'
 import type { Command } from '../../lab/language/command.ts'
@@ -78,8 +78,5 @@ const isSameCommand = (own: Command, { command, dropped }: AttemptStep, run: Run
 }
 
 /** `run` stands at the moment of the action, so that a name such as `leader` means what it does then. */
-export const amountsTo = ({ commands }: Act, step: AttemptStep, run: RunView): boolean => {
-  const parts = (command: Command): readonly Command[] =>
-    step.command.verb === 'key' ? [command] : expandKeyPress(run.lab, command).map(part => part.do)
-  return commands.flatMap(parts).some(own => isSameCommand(own, step, run))
-}
+export const amountsTo = ({ commands }: Act, step: AttemptStep, run: RunView): boolean =>
+  (step.command.verb === 'key' ? commands : partsOf(run.lab, commands)).some(own => isSameCommand(own, step, run))

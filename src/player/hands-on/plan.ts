@@ -4,7 +4,7 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import { memoizeLast, memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
-import { expandKeyPress } from '../../lab/definition/key-press.ts'
+import { partsOf } from '../../lab/definition/key-press.ts'
 import type { Departures, Lab } from '../../lab/definition/lab.ts'
 import { namedForSettings } from '../../lab/definition/named-for-settings.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
@@ -169,9 +169,9 @@ const labWith = memoizeLast(
  */
 const labOf = (scene: Scene, { acts, settings }: Plan): Lab => {
   const own = acts.filter(({ kind }) => kind !== 'move')
-  const parts = own.flatMap(({ commands }) => commands.flatMap(one => expandKeyPress(scene.baseline.lab, one)))
+  const parts = own.flatMap(({ commands }) => partsOf(scene.baseline.lab, commands))
   const hasRepair = own.some(({ kind }) => kind === 'repair')
-  return labWith(scene, settings, hasRepair, ...new Set(parts.map(part => verbOf(part.do))))
+  return labWith(scene, settings, hasRepair, ...new Set(parts.map(verbOf)))
 }
 
 export const startSession = (scene: Scene, plan: Plan): LabSession =>
@@ -224,7 +224,7 @@ export const withAct = ({ baseline }: Scene, plan: Plan, act: Act, nowUs: number
 export function* rehearse({ baseline, moves, people }: Scene, settings: KnobSettings): Sliced<PlayedStory> {
   const { lab, seed, setupEndUs, untilUs } = baseline
   const requests = [...moves.map(key => moveOf(lab, key)), ...people]
-    .flatMap(({ commands }) => commands.flatMap(command => requestsIn(lab, command)))
+    .flatMap(({ commands }) => requestsIn(lab, ...commands))
     .map((request, index): ScheduledCommand => ({ do: request, when: { type: 'at', atUs: setupEndUs + index + 1 } }))
   const inputs = { seed, settings, commands: [...baseline.commands, ...requests] }
   const session = LabSession.create({ ...lab, goals: [], panels: new Map() }, inputs, {
@@ -236,5 +236,5 @@ export function* rehearse({ baseline, moves, people }: Scene, settings: KnobSett
 
 export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 
-export const requestsIn = (lab: Lab, command: Command): readonly RequestCommand[] =>
-  expandKeyPress(lab, command).flatMap(({ do: part }) => (part.verb === 'request' ? part : []))
+export const requestsIn = (lab: Lab, ...commands: readonly Command[]): readonly RequestCommand[] =>
+  partsOf(lab, commands).filter(part => part.verb === 'request')

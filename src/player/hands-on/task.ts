@@ -1,11 +1,10 @@
 // A task is a goal of a lab in the sandbox. It only comments on the run, because the learner may have other plans.
 
-import { expandKeyPress } from '../../lab/definition/key-press.ts'
+import { partsOf } from '../../lab/definition/key-press.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { faultOf, isRepair } from '../../lab/faults/fault-table.ts'
-import type { Command } from '../../lab/language/command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
@@ -19,9 +18,6 @@ import type { Act, Plan, TimedAct } from './plan.ts'
 /** The keys of the author's solution, without those that turn a knob. */
 export const solutionKeysOf = ({ solution }: Goal, { keys }: Lab): readonly string[] =>
   timedKeyPressesIn(solution.commands).flatMap(({ key }) => (keys.some(({ letter }) => letter === key) ? key : []))
-
-const partsOf = (lab: Lab, commands: readonly Command[]): readonly Command[] =>
-  commands.flatMap(command => expandKeyPress(lab, command).map(part => part.do))
 
 /** Whether an action is the lab's key, or a row of a list with the same effect as that key's only command. */
 export const doesWhatKeyDoes = (act: Act, key: string, run: RunView): boolean => {

@@ -1,7 +1,8 @@
+import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import { hasWorkload } from '../../lab/definition/has-workload.ts'
-import { expandKeyPress, labKeyBindingOf } from '../../lab/definition/key-press.ts'
+import { labKeyBindingOf, partsOf } from '../../lab/definition/key-press.ts'
 import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import { type Command, verbOf } from '../../lab/language/command.ts'
 import type { Condition } from '../../lab/language/condition.ts'
@@ -25,17 +26,24 @@ import { phaseOf } from './playing.ts'
 /** The keys that would make a request now. A fault key, or a move that cuts links, is left out even if it makes one. */
 const requestKeysOf = ({ scene: { baseline, moves, people }, run }: HandsOnRun): readonly PersonKey[] => {
   const { lab } = baseline
-  const isUsable = ({ key, commands: [command] }: PersonKey): boolean =>
+  const isUsable = ({ key, commands }: PersonKey): boolean =>
     !Object.hasOwn(FAULT_KEYS, key) &&
-    requestsIn(lab, command!).length > 0 &&
-    !expandKeyPress(lab, command!).some(part => part.do.verb === 'cut') &&
-    whyMoveIsRefused(labKeyBindingOf(lab, command!)!, run.session) === undefined
+    requestsIn(lab, ...commands).length > 0 &&
+    !partsOf(lab, commands).some(({ verb }) => verb === 'cut') &&
+    whyMoveIsRefused(labKeyBindingOf(lab, commands[0]!)!, run.session) === undefined
   return [...moves.map(key => ({ ...moveOf(lab, key), key: screenLetterOf(lab, key) })).filter(isUsable), ...people]
 }
 
 const healLetterOf = ({ page }: HandsOnState): string => faultLetterOf(page, 'h') ?? 'H'
 
 const lettersOf = (keys: readonly PersonKey[]): string => joinWithOr(keys.map(({ key }) => key))
+
+/** The clients that the commands would make send a request. */
+const askersOf = (commands: readonly Command[], run: RunView): readonly NodeId[] =>
+  requestsIn(run.lab, ...commands).flatMap(({ clients }) => resolveNodeSetLeniently(clients, run))
+
+const openRequestsOf = ({ history, lab }: RunView): readonly Operation[] =>
+  history.filter(op => isAwaitingReply(op) && !hasWorkload(lab, op.client))
 
 /** The request that led to a message. Undefined if a timer began the chain of messages. */
 const requestBehind = (flight: Flight, traffic: Traffic): Operation | undefined => {
@@ -57,12 +65,11 @@ const describeWayToDrop = (state: HandsOnRun, drop: Command, healLetter: string)
   const { scene, plan, run, future } = state
   const rehearsal = rehearsalOf(scene, plan.settings).result
   const known = [future.result?.traffic, rehearsal && trafficOf(rehearsal)].flatMap(traffic =>
-    (traffic?.flights ?? [])
-      .filter(one => drop.verb === 'message' && matchesMessage(drop.selector, one, traffic!.view))
-      .flatMap(flight => {
-        const op = requestBehind(flight, traffic!)
-        return op ? { op, flight } : []
-      }),
+    (traffic?.flights ?? []).flatMap(flight => {
+      const isMatch = drop.verb === 'message' && matchesMessage(drop.selector, flight, traffic!.view)
+      const op = isMatch && requestBehind(flight, traffic!)
+      return op ? { op, flight } : []
+    }),
   )
   const sent = known.filter(({ flight }) => !isBlocked(flight, run.session))
   if (known.length > 0 && sent.length === 0) return healOrUndo(healLetter)
@@ -70,9 +77,7 @@ const describeWayToDrop = (state: HandsOnRun, drop: Command, healLetter: string)
     isRead(op) === isRead(request) && resolveNodeSetLeniently(request.clients, run.session).includes(op.client)
   const keysWith = (fits: (op: Operation, request: RequestCommand) => boolean): readonly PersonKey[] =>
     requestKeysOf(state).filter(({ commands }) =>
-      commands
-        .flatMap(command => requestsIn(scene.baseline.lab, command))
-        .some(request => sent.some(({ op }) => fits(op, request))),
+      requestsIn(scene.baseline.lab, ...commands).some(request => sent.some(({ op }) => fits(op, request))),
     )
   const exact = keysWith((op, request) => isAlike(op, request) && op.key === request.key)
   const keys = exact.length > 0 ? exact : keysWith(isAlike)
@@ -90,12 +95,9 @@ const waitingDropOf = ({ scene, plan, run: { session } }: HandsOnRun): Command |
 /** Only a key of somebody who waits can ask again, and waiting does not bring back a lost message. */
 const describeWayPastOpenRequests = (state: HandsOnRun): string => {
   const { session } = state.run
-  const open = session.history.filter(op => isAwaitingReply(op) && !hasWorkload(session.lab, op.client))
+  const open = openRequestsOf(session)
   const keys = requestKeysOf(state).filter(({ commands }) =>
-    commands
-      .flatMap(command => requestsIn(session.lab, command))
-      .flatMap(({ clients }) => resolveNodeSetLeniently(clients, session))
-      .some(client => open.some(op => op.client === client)),
+    askersOf(commands, session).some(client => open.some(op => op.client === client)),
   )
   if (keys.length > 0) return `Press ${lettersOf(keys)} for a new one.`
   const isLost = ({ id }: Operation): boolean => state.future.result?.traffic.flightsOf(id).at(-1)?.loss !== undefined
@@ -113,17 +115,13 @@ export const describeUnnoticed = (state: HandsOnRun, healLetter: string, canRepl
   const letters = lettersOf(requestKeysOf(state))
   const open = describeOpenRequests(session)
   const isStuck = (op: Operation): boolean =>
-    isAwaitingReply(op) &&
-    !hasWorkload(session.lab, op.client) &&
     (future.result?.traffic.flightsOf(op.id) ?? []).some(one => isBlocked(one, session))
-  if (session.history.some(isStuck)) return `${open} ${healOrUndo(healLetter)}`
+  if (openRequestsOf(session).some(isStuck)) return `${open} ${healOrUndo(healLetter)}`
   if (open !== null) return `${open} ${describeWayPastOpenRequests(state)}`
   const { act, lines } = sectionsOf(state).at(-1)!
   const isUnnoticed = act !== undefined && lines.length === 0 && plan.waitsUntilUs <= act.atUs
   if (!isUnnoticed) return null
-  const askers = act.commands
-    .flatMap(command => requestsIn(session.lab, command))
-    .flatMap(({ clients }) => resolveNodeSetLeniently(clients, session))
+  const askers = askersOf(act.commands, session)
   if (askers.length > 0 && askers.every(client => session.status(client) === 'down'))
     return `That needs a machine that is dead. Restart it with ${healLetter}, or undo with u.`
   if (act.kind !== 'fault') return null

@@ -1,5 +1,5 @@
 import { lookup } from '../../kernel/lookup.ts'
-import { expandKeyPress } from '../../lab/definition/key-press.ts'
+import { partsOf } from '../../lab/definition/key-press.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { countsHours } from '../../lab/definition/time-unit.ts'
@@ -89,9 +89,7 @@ const withWaits = (section: Section): Section => {
 /** A lab may say how the real thing differs, under the first kill and the first restart. */
 const withRemarks = (sections: readonly Section[], lab: Lab): readonly Section[] => {
   const firstWith = (verb: string): Section | undefined =>
-    sections.find(({ act }) =>
-      act?.commands.flatMap(one => expandKeyPress(lab, one)).some(part => part.do.verb === verb),
-    )
+    sections.find(({ act }) => partsOf(lab, act?.commands ?? []).some(part => part.verb === verb))
   const remarks = Object.entries(lab.definition.handsOn?.after ?? {}).map(([verb, text]) => ({
     text,
     under: firstWith(verb),

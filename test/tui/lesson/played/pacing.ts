@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { isPlaying } from '../../../../src/player/playback-state.ts'
 import { pageStageOf } from '../../../../src/tui/lesson/page-run.ts'
-import { drawPageStage } from '../../../../src/tui/lesson/page-stage.ts'
+import { layOutPageStage } from '../../../../src/tui/lesson/page-stage.ts'
 import { plainText } from '../../../../src/tui/line.ts'
 import { layoutOf } from '../../../../src/tui/screen/layout.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
@@ -12,7 +12,8 @@ const TICK_MS = 33
 
 /** The picture and the story. The time bar does not count as movement. */
 const stageOf = ({ lesson, model }) =>
-  drawPageStage(pageStageOf(lesson), layoutOf(model.size), plainTheme)
+  layOutPageStage(pageStageOf(lesson), layoutOf(model.size), plainTheme)
+    .draw(0)
     .map(plainText)
     .filter(row => !/^. time /.test(row))
     .join('\n')
