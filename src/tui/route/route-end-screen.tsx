@@ -58,6 +58,8 @@ export const RouteEndScreen = ({ context, state, route, entries: offered, send }
   const rowsAbove = besideMenu === 'summary' ? 1 : summary.length + MENU_HEADING_ROWS
   const menuRows = theme.screenReader ? heightOfMenu(entries) : Math.max(1, layout.rows - aboutRows - rowsAbove)
   const hiddenEntries = entries.length - menuRows
+  // Without a spare row the menu drops its own heading, and the other ways on would pass for open questions.
+  const isSplit = route.next.some(({ ask }) => ask) && hiddenEntries < 0
   return (
     <Screen
       context={context}
@@ -71,11 +73,7 @@ export const RouteEndScreen = ({ context, state, route, entries: offered, send }
               <Lines lines={summary} />
             </Box>
             <Box flexDirection="column">
-              <Lines
-                lines={[
-                  line(route.next.some(({ ask }) => ask) ? 'What the story leaves open' : 'Where to go next', 'title'),
-                ]}
-              />
+              <Lines lines={[line(isSplit ? 'What the story leaves open' : 'Where to go next', 'title')]} />
               <Box columnGap={PANE_GAP_COLUMNS}>
                 <Box width={menuColumns} flexShrink={0}>
                   <Menu entries={entries} cursor={state} rows={menuRows} send={send} />

@@ -131,6 +131,7 @@ describe.each(['essentials', 'eight-fallacies'])('the last screen of %s', id => 
       trial.model = { ...trial.model, screens: [trial.model.screens[0], end] }
       for (const part of [ask ?? title, why.split(' ').at(-1)]) expect(textOn(trial)).toContain(part)
     }
+    expect(textOn(trial)).toMatch(/What the story leaves open.*Or go another way|Where to go next/)
   })
 })
 
