@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { formatCount } from '../../src/kernel/plural.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
@@ -35,7 +36,7 @@ test('the page, the plan and the notes agree on the commands, on installing and 
   ]
   const [, spare] = /(\d+) min +Spare time/.exec(plan)
   for (const text of [GUIDE, plan, notes].map(wrapped => wrapped.replace(/\s+/g, ' '))) {
-    expect(text.match(/\w+ \w+ to spare/g)).toEqual([`${spare} minutes to spare`])
+    expect(text.match(/\w+ \w+ to spare/g)).toEqual([`${formatCount(Number(spare), 'minute')} to spare`])
     expect(text).toContain('netsplit learn fallacies --minutes 90 --projector')
     expect(text).toMatch(/Beforehand, everybody installs|installs? \w+ beforehand/)
   }
@@ -60,5 +61,5 @@ test('the notes have the questions of the quiz, their working, and what the auth
   expect(notes.match(/@ q\d [^@]+\? \(Fallacy \d\)/g)).toHaveLength(8)
   expect(notes).toMatch(/@ q4 [^@]+at 20 h[^@]+from 25 h[^@]+at 40 h[^@]+until 45 h/)
   expect(notes).toMatch(/Page 1\.3.*\$30 instead of \$810.*Page 2\.1/)
-  expect(notes).toMatch(/Page 6\.2.*Follow the bank and the depot.*Page 6\.3.*maintenance window/)
+  expect(notes).toMatch(/Page 6\.2: Expand and contract.*Page 6\.3.*Follow the bank and the depot.*Page 7\.1/)
 })

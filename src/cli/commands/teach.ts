@@ -134,7 +134,7 @@ const throwIfWithoutExercise = (plan: WorkshopPlan, course: ChosenCourse, name: 
   throw new UsageError(
     needsTime
       ? 'no exercise fits into this time; give more --minutes, or leave out --with-exercise'
-      : `${name} says what it has, and that is no exercise; name a track, or leave out --with-exercise`,
+      : `${name} has no exercise; name a track, or leave out --with-exercise`,
   )
 }
 
