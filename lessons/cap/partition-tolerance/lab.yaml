@@ -373,7 +373,7 @@ whatIf:
       change: heal@1000
       why: By then Oslo has heard from the others. Her read asks two offices, so it finds Bob's $30. Her own $20 was refused, so this time no confirmed price has to be thrown away.
       truth: alice.write fail and alice.read ok =30 and not ever (n1 has price=20) and not see acked-write-lost
-    - ask: What if the network works, but Paris and Rome freeze?
+    - ask: What if Paris and Rome freeze, with no partition?
       change: without(p@200) pause(n2,n3)@200
       why: Oslo hears nothing from the others, exactly as in a partition, so it refuses Alice. Even a perfect network would not spare the database this choice.
       truth: not did cut and alice.write fail and alice.read fail

@@ -334,7 +334,7 @@ results:
 
 whatIf:
   two-addresses-in-a-file:
-    - ask: What if West takes over South's address after 20 s?
+    - ask: What if West gets South's address after 20 s?
       change: address(n2 n3)@21000
       why: The shop calls the same two addresses as ever, and the second now leads to West. If you cannot change the callers, you can sometimes move the address.
       truth: shop shows knows="n1 n2" and measure applied of n3 >= 80 and measure unserved <= 6
