@@ -1,4 +1,5 @@
 import { graphemesOf } from '../kernel/graphemes.ts'
+import type { Size } from './size.ts'
 import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
@@ -56,6 +57,13 @@ export const truncateLine = (spans: Line, columns: number, theme: Theme): Line =
   const kept = clipLine(spans, columns - 1)
   const style = kept.at(-1)?.style
   return [...kept, style === undefined ? { text: theme.glyph.ellipsis } : { text: theme.glyph.ellipsis, style }]
+}
+
+/** Cuts a wrapped text to `rows`, which must be at least 1. */
+export const truncateRows = (lines: readonly Line[], { columns, rows }: Size, theme: Theme): readonly Line[] => {
+  if (lines.length <= rows) return lines
+  const rest = lines.slice(rows - 1).flatMap(row => [...row, ...line(' ')])
+  return [...lines.slice(0, rows - 1), truncateLine(rest, columns, theme)]
 }
 
 /** Pads or truncates the line to exactly `columns`. */

@@ -1,5 +1,5 @@
 import { type LaidOutStage, layOutPageStage, type PageStage, padded, planStage } from '../lesson/page-stage.ts'
-import { type Line, plainText } from '../line.ts'
+import { type Line, plainText, truncateRows } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
@@ -38,6 +38,13 @@ export interface Words extends Partial<AttackWords> {
 /** As many of the last blocks as fit whole. */
 export const tailOf = (blocks: readonly LineBlock[], rows: number): LineBlock =>
   blocks.flat().length <= rows ? blocks.flat() : tailOf(blocks.slice(1), rows)
+
+/** If not even the newest block fits, its beginning is shown, so that a tip or a verdict never goes unnoticed. */
+const captionOf = (blocks: readonly LineBlock[], size: Size, theme: Theme): LineBlock => {
+  const tail = tailOf(blocks, size.rows)
+  const newest = blocks.findLast(({ length }) => length > 0) ?? []
+  return padded(tail.length > 0 ? tail : truncateRows(newest, size, theme), size.rows)
+}
 
 /** The heading of the latest action, if what has followed it would push it out of view. */
 const latestActionAbove = (
@@ -103,7 +110,7 @@ export const layOutHandsOn = (state: HandsOnRun, parts: ViewParts, context: Scre
     controlsAcross,
     hasTimeBar,
     showsText,
-    verdictLines: padded(tailOf(blocks, repeatedRows), repeatedRows),
+    verdictLines: isHidden ? captionOf(blocks, { ...room, rows: repeatedRows }, theme) : [],
     drawStage: draw,
     hitTest,
   }

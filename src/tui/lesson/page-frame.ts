@@ -1,5 +1,5 @@
 import { currentPageOf } from '../../course/play/page-position.ts'
-import { blankLine, type Line, line, truncateLine } from '../line.ts'
+import { blankLine, type Line, line, truncateRows } from '../line.ts'
 import { clearQuestionEndings } from '../prose/question-endings.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
@@ -48,9 +48,7 @@ export const wideVerdictOf = (
     return { lines: withOptions.length <= rows ? withOptions : question, isCut: false }
   }
   const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
-  if (lines.length <= rows) return { lines, isCut: false }
-  const rest = lines.slice(rows - 1).flatMap(row => [...row, ...line(' ')])
-  return { lines: [...lines.slice(0, rows - 1), truncateLine(rest, columns, theme)], isCut: true }
+  return { lines: truncateRows(lines, { columns, rows }, theme), isCut: lines.length > rows }
 }
 
 /** Without a blank row above it, a message would look like the end of the text that the learner has already read. */
