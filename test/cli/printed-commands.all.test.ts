@@ -3,13 +3,11 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { afterEach, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { isToRememberPage } from '../../src/course/lesson/to-remember-page.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { sampled } from '../support/course-sample.ts'
 import { skipWithout } from '../support/platform.ts'
-import { sweepsAreWhole } from '../support/sample.ts'
 import { netsplit } from './session.ts'
 
 const PROJECT = process.cwd()
@@ -103,12 +101,10 @@ it.each(sampled.exercises(bundledCourse.index.exercises).map(({ id }) => id))(
 const codeOf = ({ blocks }) =>
   blocks.flatMap(({ kind, lines }) => (kind === 'code' ? lines.map(line => `  ${line}`.trimEnd()).join('\n') : []))
 
-/** Nearly all the time for a track's notes goes into simulating its other pages. */
+/** A track's own plan leaves out the deeper pages, which have most of the code. */
 const workshopOfPagesWithCode = lessons => {
   const entries = lessons.flatMap(({ id }) => {
-    const pages = mainPath(bundledCourse.lesson(id).pages).filter(
-      page => isToRememberPage(page) || codeOf(page).length > 0,
-    )
+    const pages = bundledCourse.lesson(id).pages.filter(page => isToRememberPage(page) || codeOf(page).length > 0)
     return pages.length === 0 ? [] : { lesson: id, pages: pages.map(page => page.id) }
   })
   const file = join(temporary(), 'code.yaml')
@@ -116,19 +112,16 @@ const workshopOfPagesWithCode = lessons => {
   return file
 }
 
-it.each(bundledCourse.index.tracks)(
-  'the notes and the handout for $id keep the lines of code',
-  async ({ id, lessons }) => {
-    const subject = sweepsAreWhole ? id : workshopOfPagesWithCode(lessons)
-    const { out, err } = await netsplit(['teach', subject, '--minutes', '600', '--no-exercises', '--full'])
-    expect(err).toBe('')
-    const [notes, handout] = out.split(/^Handout: /m)
-    const pages = lessons.flatMap(({ id }) => mainPath(bundledCourse.lesson(id).pages))
-    expect(pages.flatMap(codeOf)).not.toEqual([])
-    for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)
-    for (const code of pages.filter(isToRememberPage).flatMap(codeOf)) expect(handout).toContain(code)
-  },
-)
+it.each(bundledCourse.index.tracks)('the notes and the handout for $id keep the lines of code', async ({ lessons }) => {
+  const subject = workshopOfPagesWithCode(lessons)
+  const { out, err } = await netsplit(['teach', subject, '--minutes', '600', '--no-exercises', '--full'])
+  expect(err).toBe('')
+  const [notes, handout] = out.split(/^Handout: /m)
+  const pages = lessons.flatMap(({ id }) => bundledCourse.lesson(id).pages)
+  expect(pages.flatMap(codeOf)).not.toEqual([])
+  for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)
+  for (const code of pages.filter(isToRememberPage).flatMap(codeOf)) expect(handout).toContain(code)
+})
 
 it('the commands of "lesson new" work in a folder whose name starts with a dash', async () => {
   process.chdir(temporary())

@@ -144,7 +144,7 @@ describe('after the essentials', () => {
 
   it('home keeps the route ticked, and suggests what its last page does, without choosing it', () => {
     const trial = havingDone(taking(essentials))
-    expect(text(trial)).toMatch(/Next: A tour of the fallacies .*✓ The essentials +done.*fallacies +\d+ min left/s)
+    expect(text(trial)).toMatch(/Next: A tour of the fallacies .*✓ The essentials +done.*fallacies +1 hour left/s)
     expect(text(trial)).not.toMatch(/\b0 of/)
     expect(continueRoute(trial.model, 'essentials')[0].screens.at(-1).highlighted).toBe('route eight-fallacies')
     expect([trial.choose('continue').screen.state.route, trial.events]).toEqual([tour.id, []])
