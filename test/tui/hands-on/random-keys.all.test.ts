@@ -72,12 +72,14 @@ const expectCodeToReplay = trial => {
 const tinker = (trial, seed) => {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2 * ACTIONS })
   const pick = items => items[numbers.pop() % items.length]
-  const page = trial.lesson
-  const [pageBefore, savedBefore] = [panesOf(trial), trial.events.length]
+  let [page, pageBefore, savedBefore] = [trial.lesson, panesOf(trial), trial.events.length]
   for (let count = 1; count <= sweepSize({ whole: ACTIONS, sampled: 3 }); count++) {
     const [before, steps] = [panesOf(trial), experimentOf(trial)?.past.length ?? 0]
     act(trial, page, pick)
     expectToFit(trial, page)
+    // A row that is the page's own move opens no experiment. The page makes that move, and must then stay as it is.
+    if (!experimentOf(trial) && trial.lesson.run.session.moves.length > page.run.session.moves.length)
+      [page, pageBefore, savedBefore] = [trial.play().lesson, panesOf(trial), trial.events.length]
     const hasActed = (experimentOf(trial)?.past.length ?? 0) > steps
     if (!hasActed || count % 2 !== seed % 2 || trial.events.length > savedBefore) continue
     const after = panesOf(trial)
@@ -93,7 +95,7 @@ const tinker = (trial, seed) => {
   const saved = trial.events.slice(savedBefore)
   const allowed = page.lesson.lab.goals?.filter(({ anyRun, faults }) => anyRun || faults).map(({ id }) => id) ?? []
   expect(saved.filter(({ kind, goal }) => kind !== 'goal-reached' || !allowed.includes(goal))).toEqual([])
-  expect(trial.lesson.run).toBe(page.run)
+  expect(trial.lesson.run === page.run, 'the page keeps its run').toBe(true)
   if (saved.length === 0) expect(panesOf(trial)).toEqual(pageBefore)
 }
 
