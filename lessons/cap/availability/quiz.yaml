@@ -4,20 +4,20 @@ items:
     page: who-notices
     reasoning: true
     kind: single
-    stem: Three nodes decide by majority. A partition isolates n3, which tells its clients "try n1". Is this available in the sense of CAP?
+    stem: Three nodes decide by majority. A partition isolates York, which tells its clients "try Bath". Is this available in the sense of CAP?
     misconceptions: [pick-two-of-three, consistent-stores-stop, up-means-available]
     options:
-      - say: "Yes: n3 sends a helpful reply"
-        why: n3 is running, but it does not carry out the request. Its clients may not reach n1 either.
+      - say: "Yes: York sends a helpful reply"
+        why: York is running, but it does not carry out the request. Its clients may not reach Bath either.
         misconception: up-means-available
-      - say: "No: n3 refuses"
+      - say: "No: York refuses"
         right: true
-        why: One running node that refuses breaks the rule, even though n1 and n2 still serve their clients.
+        why: One running node that refuses breaks the rule, even though Bath and Leeds still serve their clients.
       - say: "No: all three have stopped"
-        why: Two of three are a majority, so n1 and n2 go on.
+        why: Two of three are a majority, so Bath and Leeds go on.
         misconception: consistent-stores-stop
       - say: "Yes: two of three answer"
-        why: CAP's rule covers every running node, including n3.
+        why: CAP's rule covers every running node, including York.
         misconception: up-means-available
   - id: what-counts
     page: cap-has-no-clock

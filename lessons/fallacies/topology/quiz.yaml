@@ -33,17 +33,17 @@ items:
     assumed: Keeping keys on one machine assumes that a retry reaches the same machine.
     optional: true
     kind: single
-    stem: A shop sends an order to n1 and gets no answer. When is it safe to send it to n3?
+    stem: A shop sends an order to North and gets no answer. When is it safe to send it to West?
     misconceptions: [no-answer-means-not-done]
     options:
-      - say: Once the request to n1 has timed out
-        why: n1 may have taken it and died before it could answer.
+      - say: Once the request to North has timed out
+        why: North may have taken it and died before it could answer.
         misconception: no-answer-means-not-done
       - say: If both kitchens share idempotency keys
         right: true
-        why: n1 may have taken it. With a key that both recognise, the order counts once, wherever it arrives.
-      - say: Only if DNS still lists n3
-        why: That says where n3 is. It does not say what n1 did with the order.
+        why: North may have taken it. With a key that both recognise, the order counts once, wherever it arrives.
+      - say: Only if DNS still lists West
+        why: That says where West is. It does not say what North did with the order.
       - say: If it gets a new idempotency key
         why: A new key makes it a new order, so both kitchens may bake it.
   - id: dns-outage
@@ -116,18 +116,18 @@ items:
     kind: single
     stem: Callers fetch the list of servers from a registry every 10 s. Each deployment causes errors like these. What ends them?
     code: |
-      0.0 s  n2   told to stop
-      0.1 s  n2   leaves the registry
-      0.2 s  n2   closes its port
-      0.9 s  n2   ends last request, exits
-      3.4 s  web  n2: connection refused
-      8.7 s  web  n2: connection refused
+      0.0 s  api2  told to stop
+      0.1 s  api2  leaves the registry
+      0.2 s  api2  closes its port
+      0.9 s  api2  ends last request, exits
+      3.4 s  web   api2: connection refused
+      8.7 s  web   api2: connection refused
     options:
       - say: Start the new server first
-        why: Callers would still have n2 on their lists, and send it its share.
+        why: Callers would still have api2 on their lists, and send it its share.
       - say: Close the port 15 s later
         right: true
-        why: Callers use their old list for up to 10 s after n2 has left it. So n2 has to serve them for that long.
+        why: Callers use their old list for up to 10 s after api2 has left it. So api2 has to serve them for that long.
       - say: Give open requests 30 s
         why: Those finished in time. The errors come from new connections.
       - say: Check health every second

@@ -46,6 +46,7 @@ const rewrite = (value, names, key = '', isProse = false, isInPanel = false) => 
     Object.entries(value).map(([field, inner]) => {
       if (key === 'values' && field in names && /\d/.test(field) && typeof inner === 'object')
         return [field, rewrite({ label: field, ...inner }, names)]
+      if (key === 'headings' && isInPanel && field in names) return [names[field], rewrite(inner, names, field, true)]
       if (key !== 'panels' && NEVER_PROSE.test(field) && !(field === 'values' && key !== '')) return [field, inner]
       const isOwnProse =
         PROSE.test(field) || (isInPanel && PROSE_OF_PANELS.test(field) && !(field === 'from' && Array.isArray(inner)))

@@ -6,6 +6,7 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { possibleProtocols } from '../../definition/possible-protocols.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
+import { withNodeLabels } from '../../naming/node-labels.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -38,7 +39,7 @@ const describeLastRefresh = (entry: RememberedTtlEntry | undefined, run: RunView
   const ageUs = run.nowUs - atUs
   const isNew = isShownInWholeSeconds(entry) && ageUs < 1e6
   const when = isNew ? 'just now' : `${formatEntryTime(ageUs, entry, Math.floor)} ago`
-  if (entry.value !== undefined) return `${entry.value}, fetched ${when}`
+  if (entry.value !== undefined) return `${withNodeLabels(run.lab, entry.value)}, fetched ${when}`
   return `refreshed by ${from === entry.name ? 'a heartbeat' : displayName(run, from)} ${when}`
 }
 

@@ -99,8 +99,10 @@ const nameOnMap = ({ lab, servers, clients }: LabSession, id: NodeId): string =>
   return isShared ? plain : sanitizeLine(label)
 }
 
+/** An id is a short name only if it is a word of the name. Otherwise `alice` could stand for "the checkout". */
 const shortNameOf = (client: NodeId, name: string): string | undefined => {
-  const short = isWordId(client) ? formatNodeId(client) : truncateText(name, CLIENT_BOX_SIZE.width - 2, '…')
+  const isInName = isWordId(client) && name.toLowerCase().includes(client)
+  const short = isInName ? formatNodeId(client) : truncateText(name, CLIENT_BOX_SIZE.width - 2, '…')
   return stringWidth(short) < stringWidth(name) ? short : undefined
 }
 
