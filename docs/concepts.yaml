@@ -295,5 +295,5 @@ onward/game-day:
   Meet the shop: [game day]
   Ask both ends: [observability]
   Plan for failure: [planning for failure, choosing a trade-off]
-  Seven things to take away from the course: [questioning assumptions, starting simple]
+  Key takeaways of the course: [questioning assumptions, starting simple]
   Further reading: [further reading]

@@ -910,6 +910,7 @@ entries:
     term: hot shard
     aliases: [hot partition, hot spot]
     says: A shard that gets far more than its share of the requests. If many neighbouring keys are busy, hashing spreads them out. If a single hot key is the cause, it does not.
+    example: If orders are sharded by date, all of today's orders go to one server while the others are idle.
     page: scaling/sharding#a-hot-shard
     see: [shard, hot-key]
     source: Amazon DynamoDB developer guide, Using write sharding to distribute workloads evenly

@@ -310,7 +310,11 @@ test.each([
 ])('the term for "%s" is %s', (query, id) => expect(bestFor(query)).toBe(id))
 
 test('a word finds the page whose title spells it as two', async () => {
-  expect((await netsplit(['explain', 'takeaways'])).out).toMatch(/^Seven things to take away/)
+  expect((await netsplit(['explain', 'catchup'])).out).toContain('Does a follower catch up?')
+})
+
+test.each(['takeaways', 'key takeaways'])('"%s" finds the page that has them', async query => {
+  expect((await netsplit(['explain', query])).out).toMatch(/^Key takeaways of the course/)
 })
 
 describe('a track or lesson', () => {

@@ -33,7 +33,7 @@ const spacedAsName = (words: Words, { shelves }: Vocabulary): Words | undefined 
   return names.some(({ length }) => length === words.length) ? words : names[0]
 }
 
-/** Finds "takeaways" in the title "Seven things to take away". */
+/** Finds "catchup" in the title "Does a follower catch up?". */
 const spacedAsInTitle = (word: string, { shelves }: Vocabulary): Words | undefined =>
   shelves
     .flatMap(({ entries }) => entries.map(({ title }) => wordsOf(title)))
