@@ -129,7 +129,7 @@ entries:
   - id: backward-compatibility
     term: backward compatibility
     aliases: [backward compatible, forward compatibility, version compatibility, version skew]
-    says: A new version is backward compatible if whatever worked with the old one still works, unchanged. Adding an optional field usually is. Removing a field, renaming it or changing its meaning is not. Old code that can read newer data is forward compatible, and a rollback needs that too.
+    says: A new version is backward compatible if whatever worked with the old one still works. Removing a field or changing its meaning breaks that. Old code that can read newer data is forward compatible, which a rollback needs.
     example: Version 2 of an API adds the optional field "nickname", and old apps keep working. Renaming "name" to "full_name" would break them.
     page: challenges/releasing-safely#renaming-a-field
     see: [api-contract, expand-contract, tolerant-reader]

@@ -119,7 +119,7 @@ describe('the comparison', () => {
 
   it('takes a request with another amount for the same request', async () => {
     const change = 'without(add(alice visitors 1)@100) add(alice visitors 2)@100'
-    expect(await compared('failures/timing', 'a-door-falls-asleep', change)).toContain('Alice: gets an OK')
+    expect(await compared('failures/timing', 'a-door-falls-asleep', change)).toContain('Alice: is counted, later lost')
   })
 })
 

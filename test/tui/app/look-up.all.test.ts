@@ -133,7 +133,7 @@ describe('the glossary', () => {
     const trial = opened()
     for (const { id, says, example = '', source = '' } of course.glossary()) {
       const stage = stageOf(trial.send({ type: 'highlighted', value: id }))
-      for (const text of [says, example, source]) expect(stage, id).toContain(squeezed(text))
+      for (const text of [says, example, source]) expect.soft(stage, id).toContain(squeezed(text))
     }
   })
 
