@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { afterEach, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
+import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { isToRememberPage } from '../../src/course/lesson/to-remember-page.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -122,6 +123,20 @@ it.each(bundledCourse.index.tracks)('the notes and the handout for $id keep the 
   for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)
   for (const code of pages.filter(isToRememberPage).flatMap(codeOf)) expect(handout).toContain(code)
 })
+
+const mainPagesOf = ({ lessons }) => lessons.flatMap(({ id }) => mainPath(bundledCourse.lesson(id).pages))
+
+it.each(bundledCourse.index.tracks.filter(track => mainPagesOf(track).flatMap(codeOf).length > 0))(
+  "the notes and the handout for $id keep the lines of code in the track's own plan",
+  async track => {
+    const { out, err } = await netsplit(['teach', track.id, '--minutes', '600', '--no-exercises', '--full'])
+    expect(err).toBe('')
+    const [notes, handout] = out.split(/^Handout: /m)
+    const pages = mainPagesOf(track)
+    for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)
+    for (const code of pages.filter(isToRememberPage).flatMap(codeOf)) expect(handout).toContain(code)
+  },
+)
 
 it('the commands of "lesson new" work in a folder whose name starts with a dash', async () => {
   process.chdir(temporary())

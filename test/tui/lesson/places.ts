@@ -54,11 +54,12 @@ const lostToNotice = (
   const { minPictureRows } = stagePlanOf(lesson, model)
   const showsPicture = isSideBySide || model.focus === 'stage'
   const showsWords = isSideBySide || model.focus === 'prose'
+  const hasMap = currentPageOf(lesson).showList.includes('map')
   const picture = rows
     .slice(paneTopRow, paneTopRow + Math.min(minPictureRows, paneRows - 1))
     .map(row => row.slice(isSideBySide ? proseColumns + 3 : 0))
     // Above a verdict, a map is drawn smaller than planned, and the story takes the rows that this frees.
-    .filter(row => !lesson.run.story.some(({ text }) => row.replace(/^[ ▸]+[\d.]+ /, '') === text))
+    .filter(row => !hasMap || !lesson.run.story.some(({ text }) => row.replace(/^[ ▸]+[\d.]+ /, '') === text))
   const words = lines.map(plainText).filter(text => compact(rows.join('')).includes(compact(text)))
   const verdict = verdictOf(trial).slice(0, 12)
   const screen = compact(noticed.join(''))
