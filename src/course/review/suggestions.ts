@@ -38,7 +38,7 @@ export const isSuggestionDone = (
 export const suggestionsAfter = (route: Route, source: Source): readonly SuggestionAfterRoute[] =>
   route.next.filter(suggestion => !isSuggestionDone(suggestion, source))
 
-/** The finished route one of whose open questions the lesson answers, as long as others are left. */
+/** The finished story that left this lesson's question open. Undefined once it has no other open question. */
 export const storyAsking = (lesson: string, source: Source): Route | undefined =>
   source.course.routes
     .flatMap(route => finishedEditionOf(route, source.progress) ?? [])

@@ -38,7 +38,7 @@ const healLetterOf = ({ page }: HandsOnState): string => faultLetterOf(page, 'h'
 
 const lettersOf = (keys: readonly PersonKey[]): string => joinWithOr(keys.map(({ key }) => key))
 
-/** The clients that the commands would make send a request. */
+/** The clients that would send the requests among these commands. */
 const askersOf = (commands: readonly Command[], run: RunView): readonly NodeId[] =>
   requestsIn(run.lab, ...commands).flatMap(({ clients }) => resolveNodeSetLeniently(clients, run))
 
