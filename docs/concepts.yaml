@@ -295,5 +295,5 @@ onward/game-day:
   Meet the shop: [game day]
   Ask both ends: [observability]
   Plan for failure: [planning for failure, choosing a trade-off]
-  Key takeaways of the course: [questioning assumptions, starting simple]
+  Key takeaways from the course: [questioning assumptions, starting simple]
   Further reading: [further reading]

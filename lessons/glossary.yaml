@@ -129,7 +129,7 @@ entries:
   - id: backward-compatibility
     term: backward compatibility
     aliases: [backward compatible, forward compatibility, version compatibility, version skew]
-    says: A new version is backward compatible if whatever worked with the old one still works. Removing a field or changing its meaning breaks that. Old code that can read newer data is forward compatible, which a rollback needs.
+    says: A new version is backward compatible if whatever worked with the old one still works. Removing a field or changing its meaning breaks that. Old code is forward compatible if it can read newer data. A rollback depends on that.
     example: Version 2 of an API adds the optional field "nickname", and old apps keep working. Renaming "name" to "full_name" would break them.
     page: challenges/releasing-safely#renaming-a-field
     see: [api-contract, expand-contract, tolerant-reader]

@@ -314,7 +314,7 @@ test('a word finds the page whose title spells it as two', async () => {
 })
 
 test.each(['takeaways', 'key takeaways'])('"%s" finds the page that has them', async query => {
-  expect((await netsplit(['explain', query])).out).toMatch(/^Key takeaways of the course/)
+  expect((await netsplit(['explain', query])).out).toMatch(/^Key takeaways from the course/)
 })
 
 describe('a track or lesson', () => {

@@ -360,9 +360,9 @@ whatIf:
       change: without(write(alice gate 2)@650)
       why: Sydney has the right gate, but cannot know that without asking the leader. Every read pays for the check, even when nothing has changed.
       truth: carol.read ok =1 and measure latency of carol min >= 300 and not alice.write#2 invoked
-    - ask: What if Carol retries after Berlin dies?
+    - ask: What if Berlin dies right after Alice's OK?
       change: crash(n1)@680 s@4000
-      why: Her first read goes to the dead leader. But London stored gate 2 before Alice got her OK, so the new gate survives the change of leader.
+      why: Carol's first read goes to the dead leader, so she retries. But London stored gate 2 before Alice got her OK, so the new gate survives the change of leader.
       truth: alice.write#2 ok and carol.read#1 unknown and carol.read#2 ok =2 and n2 shows "gate?"=2 before 680 and leader has gate=2
   checked-or-local:
     - ask: What if London crashes?

@@ -337,7 +337,7 @@ whatIf:
       why: Only North could give the lock back, and it is dead. So South never gets the lock, and one dead door stops all counting.
       truth: not ever (locks shows holder=n2) and bob unknown and measure applied = 0
   a-door-falls-asleep:
-    - ask: What if the freeze outlasts three visits to South?
+    - ask: What if South gets three visitors in the freeze?
       change: without(z@50) pause(n1 3500)@350 b@1900 b@2700
       why: South brings the count up to 3. Then North wakes, adds one to the 0 that it read, and writes 1. A single late write erases everything that happened during the pause.
       truth: ever (store has visitors=3) and store has visitors=1 and measure ok = 4
