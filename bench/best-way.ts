@@ -1,3 +1,4 @@
+import { runToCompletion } from '../src/engine/kernel/sliced.ts'
 import { idOfAction } from '../src/incidents/hard/actions.ts'
 import { isBetterWay, searchBestWay } from '../src/incidents/hard/best-way.ts'
 import { harmOf } from '../src/incidents/hard/harm.ts'
@@ -12,7 +13,6 @@ import {
 import { followAdvice } from '../src/incidents/hard/way-out.ts'
 import { INCIDENT_COUNT, incidentOf } from '../src/incidents/incident.ts'
 import { LUCKY_HARM_RATIO } from '../src/incidents/share-text.ts'
-import { runToCompletion } from '../src/kernel/sliced.ts'
 
 const describeWay = (end: HardSimulation): string =>
   `${harmOf(end)} (${end.taken.map(({ action }) => idOfAction(action)).join(', ')})`

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { allChapters, lessonsAndChapters } from '../src/course/catalogue/course.ts'
-import { parseRunCode } from '../src/lab/session/run-code.ts'
+import { parseRunCode } from '../src/engine/lab/session/run-code.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { isScreenComputing } from '../src/tui/app/current-screen.ts'
 import { type AppModel, currentScreen } from '../src/tui/app/model.ts'

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { sum } from '../src/kernel/sum.ts'
+import { sum } from '../src/engine/kernel/sum.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { isScreenPlaying } from '../src/tui/app/current-screen.ts'
 import { screenFrame } from '../test/tui/app/screen-text.ts'

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { gunzipSync, gzipSync } from 'node:zlib'
 
-// The measurement behind the constants of src/protocols/api/payload.ts. Chance fills the samples; their shape is what
+// The measurement behind the constants of src/engine/protocols/api/payload.ts. Chance fills the samples; their shape is what
 // counts.
 
 const WORDS =

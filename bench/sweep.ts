@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { warsModelOfProfile } from '../src/lab/staleness/latency-profiles.ts'
-import { runStalenessTrials } from '../src/lab/staleness/wars.ts'
+import { warsModelOfProfile } from '../src/engine/lab/staleness/latency-profiles.ts'
+import { runStalenessTrials } from '../src/engine/lab/staleness/wars.ts'
 import { estimateStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
 import { medianBareNodeMs } from './support/ratios.ts'
 

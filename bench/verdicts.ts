@@ -1,5 +1,5 @@
-import { BUNDLED_LAB_NAMES } from '../test/lab/bundled-labs.ts'
-import { tryLosingWrites } from '../test/lab/lost-writes.ts'
+import { BUNDLED_LAB_NAMES } from '../test/engine/lab/bundled-labs.ts'
+import { tryLosingWrites } from '../test/engine/lab/lost-writes.ts'
 import {
   BROKEN,
   CORRECT,
@@ -9,7 +9,7 @@ import {
   tryBroken,
   tryCalm,
   tryCorrect,
-} from '../test/lab/properties.ts'
+} from '../test/engine/lab/properties.ts'
 
 const DEFAULT_SEEDS = { correct: 100, anything: 20, calm: 20, broken: 1000, lost: 100 }
 
@@ -78,7 +78,7 @@ const lost = (seeds: number): void => {
 }
 
 /**
- * `npm run bench verdicts [correct|anything|calm|broken|lost] [SEEDS]`: the properties of test/lab/properties.ts and
+ * `npm run bench verdicts [correct|anything|calm|broken|lost] [SEEDS]`: the properties of test/engine/lab/properties.ts and
  * lost-writes.ts, by default all five. `ONLY` picks labs and configurations.
  */
 export const main = (args: readonly string[]): void => {

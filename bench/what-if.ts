@@ -1,6 +1,6 @@
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { expectedBaselineOf, pagesWithStory } from '../src/course/play/page-baseline.ts'
-import { resolveLabWithBuiltIns } from '../src/lab/tasks/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../src/engine/lab/tasks/lab-evaluator.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { isScreenComputing } from '../src/tui/app/current-screen.ts'
 import { type AppModel, currentScreen, pushScreen } from '../src/tui/app/model.ts'

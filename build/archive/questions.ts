@@ -8,12 +8,12 @@ import type { ArchivedQuestion, ArchivedQuestions } from '../../src/course/migra
 import { wordingsOf } from '../../src/course/migrations/question-wordings.ts'
 import { predictionQuestionId } from '../../src/course/questions/prediction-question-id.ts'
 import type { QuizQuestion } from '../../src/course/questions/quiz-question.ts'
-import { runToCompletion } from '../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import type { BuiltRelease } from './built-release.ts'
 
 type Solver = typeof import('../../src/course/cases/solve-case.ts') &
   typeof import('../../src/course/play/gradable-question.ts') &
-  typeof import('../../src/lab/tasks/lab-evaluator.ts')
+  typeof import('../../src/engine/lab/tasks/lab-evaluator.ts')
 
 /** The release's own code, so that the answers are those that its learners saw. */
 const solverOf = async ({ folder }: BuiltRelease): Promise<Solver> => {

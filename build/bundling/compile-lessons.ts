@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Memoizer } from '../../src/kernel/memoize.ts'
+import type { Memoizer } from '../../src/engine/kernel/memoize.ts'
 import { compileCourse } from '../../src/loading/compile.ts'
 
 export interface LessonCache {

@@ -4,9 +4,9 @@ import type { Course } from '../../src/course/catalogue/course-content.ts'
 import { displayedPageNumber } from '../../src/course/lesson/counted-pages.ts'
 import { findPageOrSuccessor } from '../../src/course/lesson/former-pages.ts'
 import { nameOfPage } from '../../src/course/play/prediction-page.ts'
+import { idFromText } from '../../src/engine/kernel/stable-ids.ts'
 import { ContentError } from '../../src/files/content-error.ts'
 import { parseYamlWithSchema, type YamlFile } from '../../src/files/yaml-file.ts'
-import { idFromText } from '../../src/kernel/stable-ids.ts'
 
 export interface IndexEntry {
   readonly concept: string

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Course } from '../../src/course/catalogue/course-content.ts'
+import { createLabEvaluator } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { parseYamlFile } from '../../src/files/yaml-file.ts'
-import { createLabEvaluator } from '../../src/lab/tasks/lab-evaluator.ts'
 import { loadCourseFolder } from '../../src/loading/load-course-folder.ts'
 import { conceptIndex } from './concept-index.ts'
 import { labsDocument } from './labs-document.ts'

@@ -1,7 +1,7 @@
 import { allLessons, type CourseIndex, type LessonSummary } from '../../src/course/catalogue/course.ts'
 import { headingOf } from '../../src/course/lesson/heading.ts'
-import { formatCount } from '../../src/kernel/plural.ts'
-import { sum } from '../../src/kernel/sum.ts'
+import { formatCount } from '../../src/engine/kernel/plural.ts'
+import { sum } from '../../src/engine/kernel/sum.ts'
 import type { IndexEntry } from './concept-index.ts'
 
 const minutesOf = (lessons: readonly LessonSummary[]): number => sum(lessons.map(({ minutes }) => minutes))

@@ -5,7 +5,7 @@ import type { Page } from '../../src/course/lesson/page.ts'
 import { countWords, textWithStops } from '../../src/course/lesson/page-text.ts'
 import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
-import { sum } from '../../src/kernel/sum.ts'
+import { sum } from '../../src/engine/kernel/sum.ts'
 
 const MAX_PAGES = 12
 const MAX_PICTURES = 3

@@ -80,7 +80,7 @@ const changed = async () => {
     note('git cannot tell what has changed here, so all quick tests will run')
     return [[lint(), quick()]]
   }
-  if (files.some(file => /^src\/(sim|protocols|lab)\//.test(file)))
+  if (files.some(file => /^src\/engine\/(sim|protocols|lab)\//.test(file)))
     note('runs may have changed, so also run: npm run test:only -- test/compatibility --mode=all')
   return [
     [files.includes('biome.json') ? lint() : lint(files.filter(existsSync)), tests('nearby', testsNear(files))],

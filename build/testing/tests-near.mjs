@@ -4,8 +4,7 @@ import { dirname, join } from 'node:path/posix'
 import { isQuick, kindOf, testsUnder } from './test-files.mjs'
 
 /** The course and the code that compiles it. Tests read the result from dist/, so no import leads to these. */
-const COURSE_SOURCES =
-  /^(lessons|src\/(kernel|sim|protocols|check|lab|player|files|design|briefs|incidents|course|workshop|loading))\//
+const COURSE_SOURCES = /^(lessons|src\/(engine|files|design|briefs|incidents|course|workshop|loading))\//
 
 /** @type {(test: string) => string[]} */
 const importsOf = test =>

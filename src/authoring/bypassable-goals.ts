@@ -1,15 +1,18 @@
 import type { Page } from '../course/lesson/page.ts'
 import { shuffle } from '../course/questions/shuffle.ts'
-import { settingsAfterPressingEachKnob, settingsUsingLastValueOfEachKnob } from '../lab/definition/knob-settings.ts'
-import type { Knob, Lab } from '../lab/definition/lab.ts'
-import { LabError } from '../lab/definition/lab-error.ts'
-import { settingsForEveryKnob } from '../lab/definition/lab-spec.ts'
-import { valueCombinations } from '../lab/definition/resolve-tasks.ts'
-import type { Goal, ResolvedRunDefinition } from '../lab/definition/tasks.ts'
-import type { KnobSettings } from '../lab/language/knob-text.ts'
-import { formatScript, parseKnobsAndScript } from '../lab/language/script-text.ts'
-import { commandsOfKeyPresses } from '../lab/tasks/puzzle.ts'
-import { attemptGoal } from '../lab/tasks/unreachable-goal.ts'
+import {
+  settingsAfterPressingEachKnob,
+  settingsUsingLastValueOfEachKnob,
+} from '../engine/lab/definition/knob-settings.ts'
+import type { Knob, Lab } from '../engine/lab/definition/lab.ts'
+import { LabError } from '../engine/lab/definition/lab-error.ts'
+import { settingsForEveryKnob } from '../engine/lab/definition/lab-spec.ts'
+import { valueCombinations } from '../engine/lab/definition/resolve-tasks.ts'
+import type { Goal, ResolvedRunDefinition } from '../engine/lab/definition/tasks.ts'
+import type { KnobSettings } from '../engine/lab/language/knob-text.ts'
+import { formatScript, parseKnobsAndScript } from '../engine/lab/language/script-text.ts'
+import { commandsOfKeyPresses } from '../engine/lab/tasks/puzzle.ts'
+import { attemptGoal } from '../engine/lab/tasks/unreachable-goal.ts'
 
 type RunInputs = Pick<ResolvedRunDefinition, 'settings' | 'commands'>
 

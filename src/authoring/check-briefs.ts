@@ -3,10 +3,10 @@ import { challengeOf, designOf, parseChoices } from '../briefs/brief.ts'
 import { listBriefFiles, parseBrief } from '../briefs/read-briefs.ts'
 import { explainDay } from '../design/explaining/explain-day.ts'
 import { judgeDesign } from '../design/judge-design.ts'
+import { runToCompletion } from '../engine/kernel/sliced.ts'
 import { ContentError } from '../files/content-error.ts'
 import { readContentFile, type TextFile } from '../files/read-content-file.ts'
 import { parseYamlFile } from '../files/yaml-file.ts'
-import { runToCompletion } from '../kernel/sliced.ts'
 import { type CoursePart, coursePart } from './course-part.ts'
 
 const knownDesignErrors = (source: TextFile): readonly ContentError[] => {

@@ -1,10 +1,10 @@
 import type { Case } from '../course/cases/case.ts'
 import { solveCase } from '../course/cases/solve-case.ts'
+import { runToCompletion } from '../engine/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError, catchContentError, withErrorLocation } from '../files/content-error.ts'
 import type { TextFile } from '../files/read-content-file.ts'
 import { parseYamlFile } from '../files/yaml-file.ts'
-import { runToCompletion } from '../kernel/sliced.ts'
-import { resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
 import { describeRepeat, repeatsIn } from './repeated-options.ts'
 
 const MAX_ERROR = 0.03

@@ -9,9 +9,9 @@ import {
   type RouteStop,
 } from '../course/route/route.ts'
 import type { RouteErrorFactory } from '../course/route/validate-ending.ts'
+import { formatCount } from '../engine/kernel/plural.ts'
+import { resolveLabWithBuiltIns } from '../engine/lab/tasks/lab-evaluator.ts'
 import type { ContentError } from '../files/content-error.ts'
-import { formatCount } from '../kernel/plural.ts'
-import { resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
 import { type RouteContext, readRoute } from '../loading/read-route.ts'
 import type { LessonUiChecks } from './check-lesson.ts'
 

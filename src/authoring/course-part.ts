@@ -1,8 +1,8 @@
 import type { Course } from '../course/catalogue/course-content.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import type { LabFile } from '../course/lesson/lesson-files.ts'
+import type { LabEvaluator } from '../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError, catchContentError } from '../files/content-error.ts'
-import type { LabEvaluator } from '../lab/tasks/lab-evaluator.ts'
 import type { LessonUiChecks } from './check-lesson.ts'
 
 /** What `lesson check` reports on separately, such as a lesson, a route or the folder of sandbox labs. */

@@ -1,6 +1,6 @@
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { goalIdsInUse, predictionIdsInUse } from '../course/lesson/tasks-in-use.ts'
-import { LabError } from '../lab/definition/lab-error.ts'
+import { LabError } from '../engine/lab/definition/lab-error.ts'
 
 const LISTS = [
   { list: 'goals', idsInUse: goalIdsInUse, uses: 'sets the goal', setting: 'goal' },

@@ -3,9 +3,9 @@ import type { Lesson } from '../course/lesson/lesson.ts'
 import type { Page } from '../course/lesson/page.ts'
 import { textWithStops } from '../course/lesson/page-text.ts'
 import { inlinesOfBlock } from '../course/lesson/prose.ts'
+import type { LabDefinition } from '../engine/lab/definition/lab-schema.ts'
 import { ContentError } from '../files/content-error.ts'
 import type { TextFile } from '../files/read-content-file.ts'
-import type { LabDefinition } from '../lab/definition/lab-schema.ts'
 
 const MARKDOWN_CODE = /(`+|~{3,})[\s\S]*?\1/g
 

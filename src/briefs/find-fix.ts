@@ -1,5 +1,5 @@
 import { judgeAimedFaults, judgeDay, judgeDesign } from '../design/judge-design.ts'
-import type { Sliced } from '../kernel/sliced.ts'
+import type { Sliced } from '../engine/kernel/sliced.ts'
 import {
   type Challenge,
   type Choices,

@@ -5,12 +5,12 @@ import { planOf } from '../design/reading/resolve-plan.ts'
 import { designSchema } from '../design/reading/schema.ts'
 import { dayErrorsOf, promiseErrorsOf } from '../design/reading/validate-demands.ts'
 import { designErrorsOf, nameErrors, throwFirst } from '../design/reading/validate-design.ts'
+import { type Memoizer, passThroughMemoizer } from '../engine/kernel/memoize.ts'
+import { type DefinitionPath, LabError } from '../engine/lab/definition/lab-error.ts'
 import { ContentError } from '../files/content-error.ts'
 import { fileNamesIn } from '../files/list-files.ts'
 import { readContentFile, type TextFile } from '../files/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../files/yaml-file.ts'
-import { type Memoizer, passThroughMemoizer } from '../kernel/memoize.ts'
-import { type DefinitionPath, LabError } from '../lab/definition/lab-error.ts'
 import {
   appliesTo,
   type Choices,

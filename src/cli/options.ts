@@ -1,5 +1,5 @@
 import type { Options } from 'yargs'
-import { formatWithCommas } from '../kernel/format-number.ts'
+import { formatWithCommas } from '../engine/kernel/format-number.ts'
 import { BACKGROUNDS } from '../tui/palette.ts'
 import { quoted, UsageError } from './usage-error.ts'
 

@@ -1,4 +1,4 @@
-import { truncateText } from '../kernel/graphemes.ts'
+import { truncateText } from '../engine/kernel/graphemes.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 
 /** The message is one sentence that says what is wrong and what to do. The CLI prints it and exits with code 2. */

@@ -12,10 +12,10 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
-import { hasCjk, jointBetweenLines } from '../kernel/cjk.ts'
-import { withArticle } from '../kernel/plural.ts'
-import { reservedNameMessage } from '../kernel/reserved-name.ts'
-import { formatSuggestion } from '../kernel/suggestion.ts'
+import { hasCjk, jointBetweenLines } from '../engine/kernel/cjk.ts'
+import { withArticle } from '../engine/kernel/plural.ts'
+import { reservedNameMessage } from '../engine/kernel/reserved-name.ts'
+import { formatSuggestion } from '../engine/kernel/suggestion.ts'
 import { ContentError, type Place } from './content-error.ts'
 import { indexOfControlCharacter } from './control-character.ts'
 

@@ -1,13 +1,13 @@
-import { EVENTS_PER_SLICE, type Sliced } from '../kernel/sliced.ts'
-import type { TraceEvent } from '../kernel/trace.ts'
-import type { LabDefinition } from '../lab/definition/lab-schema.ts'
-import { parseScript } from '../lab/language/script-text.ts'
-import { resolveLab } from '../lab/resolve/resolve-lab.ts'
-import type { RunState } from '../lab/run/run-state.ts'
-import { createRun } from '../lab/runner/create-run.ts'
-import { scheduleCommand } from '../lab/runner/run-commands.ts'
-import { advanceRunByOneEvent, letTimePassUntil } from '../lab/runner/scheduler.ts'
-import { protocolsByName } from '../protocols/registry.ts'
+import { EVENTS_PER_SLICE, type Sliced } from '../engine/kernel/sliced.ts'
+import type { TraceEvent } from '../engine/kernel/trace.ts'
+import type { LabDefinition } from '../engine/lab/definition/lab-schema.ts'
+import { parseScript } from '../engine/lab/language/script-text.ts'
+import { resolveLab } from '../engine/lab/resolve/resolve-lab.ts'
+import type { RunState } from '../engine/lab/run/run-state.ts'
+import { createRun } from '../engine/lab/runner/create-run.ts'
+import { scheduleCommand } from '../engine/lab/runner/run-commands.ts'
+import { advanceRunByOneEvent, letTimePassUntil } from '../engine/lab/runner/scheduler.ts'
+import { protocolsByName } from '../engine/protocols/registry.ts'
 
 /**
  * How much time is simulated after each of the learner's actions. The value is a rough choice: an action gets 8 s to

@@ -10,8 +10,8 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import type { GlossaryEntry } from '../course/glossary/glossary.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import type { SelfContainedQuestion } from '../course/questions/quiz-question.ts'
-import { lookup } from '../kernel/lookup.ts'
-import { createInMemoryMemoizer } from '../kernel/memoize.ts'
+import { lookup } from '../engine/kernel/lookup.ts'
+import { createInMemoryMemoizer } from '../engine/kernel/memoize.ts'
 
 /** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
 export const COMPILED_COURSE_FILES = {

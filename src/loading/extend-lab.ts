@@ -1,12 +1,12 @@
 import * as z from 'zod'
+import { fieldsOf, valueAt } from '../engine/kernel/fields-of.ts'
+import { lookup } from '../engine/kernel/lookup.ts'
+import { formatSuggestion } from '../engine/kernel/suggestion.ts'
+import { labSchema } from '../engine/lab/definition/lab-schema.ts'
+import { stringsIn } from '../engine/lab/definition/strings-in.ts'
+import { protocolsByName } from '../engine/protocols/registry.ts'
 import { ContentError } from '../files/content-error.ts'
 import type { YamlFile } from '../files/yaml-file.ts'
-import { fieldsOf, valueAt } from '../kernel/fields-of.ts'
-import { lookup } from '../kernel/lookup.ts'
-import { formatSuggestion } from '../kernel/suggestion.ts'
-import { labSchema } from '../lab/definition/lab-schema.ts'
-import { stringsIn } from '../lab/definition/strings-in.ts'
-import { protocolsByName } from '../protocols/registry.ts'
 import { withMatchingNodes } from './split-ranges.ts'
 
 type Path = readonly PropertyKey[]

@@ -5,13 +5,13 @@ import { type Course, looksLikeLabFilePath } from '../course/catalogue/course-co
 import type { LabBase, LabFile } from '../course/lesson/lesson-files.ts'
 import { archivedBaseOf } from '../course/migrations/archived-base.ts'
 import { courseFolderAround, courseFormatAround } from '../course/migrations/course-format.ts'
+import { fieldsOf } from '../engine/kernel/fields-of.ts'
+import { joinWithAnd } from '../engine/kernel/join-words.ts'
+import { formatSuggestion } from '../engine/kernel/suggestion.ts'
 import { ContentError, catchContentError } from '../files/content-error.ts'
 import { fileNamesIn, findFile, listFolder } from '../files/list-files.ts'
 import { readContentFile, type TextFile } from '../files/read-content-file.ts'
 import { parseYamlFile } from '../files/yaml-file.ts'
-import { fieldsOf } from '../kernel/fields-of.ts'
-import { joinWithAnd } from '../kernel/join-words.ts'
-import { formatSuggestion } from '../kernel/suggestion.ts'
 
 const LESSON_ID = /^[\w-][^/]*\/[\w-][^/]*$/
 

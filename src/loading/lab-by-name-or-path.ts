@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path'
 import { type Course, looksLikeLabFilePath } from '../course/catalogue/course-content.ts'
 import { loadLabByName } from '../course/labs/labs.ts'
-import type { Lab } from '../lab/definition/lab.ts'
-import { createLabEvaluator, resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
+import type { Lab } from '../engine/lab/definition/lab.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../engine/lab/tasks/lab-evaluator.ts'
 
 /** The file's path becomes the lab's id, which is how run codes refer to it. */
 const loadLabFile = async (file: string, bundled: Course): Promise<Lab> => {

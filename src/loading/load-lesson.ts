@@ -12,8 +12,8 @@ import { pageWithGuesses } from '../course/migrations/guesses-from-wording.ts'
 import { loadLegacyLesson } from '../course/migrations/lesson/load-legacy-lesson.ts'
 import { FORMER_SETTINGS, withFormerPages } from '../course/migrations/lesson/page-numbers.ts'
 import { upgradeFrontMatter, upgradeLesson } from '../course/migrations/upgrade-course.ts'
+import type { LabEvaluator } from '../engine/lab/tasks/lab-evaluator.ts'
 import { parseYamlFile } from '../files/yaml-file.ts'
-import type { LabEvaluator } from '../lab/tasks/lab-evaluator.ts'
 import { loadLessonLabs, parseAndMigrateLabYaml } from './load-lab.ts'
 
 const readLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Course } from '../course/catalogue/course-content.ts'
+import { createInMemoryMemoizer, type Memoizer } from '../engine/kernel/memoize.ts'
+import { createLabEvaluator } from '../engine/lab/tasks/lab-evaluator.ts'
 import { readCache, writeCache } from '../files/cache.ts'
-import { createInMemoryMemoizer, type Memoizer } from '../kernel/memoize.ts'
-import { createLabEvaluator } from '../lab/tasks/lab-evaluator.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
 
 /** A typical entry holds a parsed lesson, which takes about 30 kB. */

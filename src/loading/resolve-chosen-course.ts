@@ -7,10 +7,10 @@ import { formerOf } from '../course/migrations/former-course.ts'
 import { formerCourseOf } from '../course/migrations/former-course-of.ts'
 import { explainingPagesOf } from '../course/quiz/explaining-pages.ts'
 import { excerptForRouteStop, findRoute, isStory, type Route } from '../course/route/route.ts'
+import { fieldsOf } from '../engine/kernel/fields-of.ts'
+import { createLabEvaluator } from '../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError } from '../files/content-error.ts'
 import { findFile, hasExtension } from '../files/list-files.ts'
-import { fieldsOf } from '../kernel/fields-of.ts'
-import { createLabEvaluator } from '../lab/tasks/lab-evaluator.ts'
 import type { ChosenCourse } from '../workshop/chosen-course.ts'
 import {
   courseWithOnlyLessons,

@@ -2,8 +2,8 @@ import { type CourseDefinition, listedChapterIds, listedLessonIds } from '../cou
 import { isChapterFrontMatter, splitFrontMatter } from '../course/lesson/front-matter.ts'
 import { isChapter, type Lesson } from '../course/lesson/lesson.ts'
 import type { LessonFiles } from '../course/lesson/lesson-files.ts'
+import { formatSuggestion } from '../engine/kernel/suggestion.ts'
 import { ContentError } from '../files/content-error.ts'
-import { formatSuggestion } from '../kernel/suggestion.ts'
 
 /** Call this before loading the files, which would otherwise be refused for lacking the fields of a lesson. */
 export const requireSubjectsOfChapter = (files: LessonFiles, course: CourseDefinition): void => {

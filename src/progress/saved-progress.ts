@@ -4,8 +4,8 @@ import type { Progress } from '../course/learner/progress.ts'
 import { type JournalCourse, progressOfJournal } from '../course/migrations/progress/convert-journal.ts'
 import { formerProgressPath } from '../course/migrations/progress/former-file.ts'
 import { pagesOfRoute } from '../course/route/route.ts'
+import { memoizeLast } from '../engine/kernel/memoize-last.ts'
 import { readCache, writeCache } from '../files/cache.ts'
-import { memoizeLast } from '../kernel/memoize-last.ts'
 import { journalPath, type LoadedJournal, loadJournal } from './load-journal.ts'
 
 export interface SavedProgress {

@@ -3,10 +3,10 @@ import type { FuncKeywordDefinition } from 'ajv'
 import type Conf from 'conf'
 import type { Options, Schema } from 'conf'
 import { LANGUAGE_IDS, type Language } from '../course/exercises/language.ts'
+import { isLikelyTypo } from '../engine/kernel/suggestion.ts'
 import { readCache, writeCache } from '../files/cache.ts'
 import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
-import { isLikelyTypo } from '../kernel/suggestion.ts'
 
 /** The fields of `settings.json`, which may be edited by hand. */
 export interface UserSettings {

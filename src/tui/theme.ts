@@ -1,4 +1,4 @@
-import type { CategoricalColour } from '../lab/definition/panels/vocabulary.ts'
+import type { CategoricalColour } from '../engine/lab/definition/panels/vocabulary.ts'
 import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { type Background, type Hue, type Palette, paletteOf } from './palette.ts'
 

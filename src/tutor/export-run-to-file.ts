@@ -1,7 +1,7 @@
 import { join, parse } from 'node:path'
+import { parseRunCode } from '../engine/lab/session/run-code.ts'
 import { describeWriteError } from '../files/describe-write-error.ts'
 import { systemErrorCode } from '../files/read-file.ts'
-import { parseRunCode } from '../lab/session/run-code.ts'
 import { writeFileDurably } from '../progress/write-file-durably.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 import { noticeAfterCopy } from '../tui/share/copy-notice.ts'

@@ -1,5 +1,5 @@
 import type { CourseIndex } from '../course/catalogue/course.ts'
-import { sum } from '../kernel/sum.ts'
+import { sum } from '../engine/kernel/sum.ts'
 import {
   activitiesForUnusedIncidents,
   candidateActivitiesOf,

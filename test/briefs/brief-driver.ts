@@ -12,9 +12,9 @@ import { explainDay } from '../../src/design/explaining/explain-day.ts'
 import { judgeAimedFaults, judgeDay, judgeDesign } from '../../src/design/judge-design.ts'
 import type { Day } from '../../src/design/reading/demands.ts'
 import type { Design } from '../../src/design/reading/schema.ts'
-import { memoizeWeakly } from '../../src/kernel/memoize-last.ts'
-import { runToCompletion } from '../../src/kernel/sliced.ts'
-import { sampleUniform } from '../../src/sim/random.ts'
+import { memoizeWeakly } from '../../src/engine/kernel/memoize-last.ts'
+import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
+import { sampleUniform } from '../../src/engine/sim/random.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const resultsOf = memoizeWeakly((_: Challenge) => new Map<string, DayResult>())

@@ -11,7 +11,7 @@ import {
 } from '../../src/briefs/brief.ts'
 import { explainDay } from '../../src/design/explaining/explain-day.ts'
 import { judgeDay, judgeDesign } from '../../src/design/judge-design.ts'
-import { runToCompletion } from '../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { sample, sweepSize } from '../support/sample.ts'
 import { everyDesign, passesQuickly } from './brief-driver.ts'
 

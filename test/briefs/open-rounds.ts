@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { type Challenge, isWithinBudget } from '../../src/briefs/brief.ts'
 import { explainDay } from '../../src/design/explaining/explain-day.ts'
 import { judgeAimedFaults, judgeDay } from '../../src/design/judge-design.ts'
-import { runToCompletion } from '../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { sample } from '../support/sample.ts'
 import { type driveBrief, passesQuickly } from './brief-driver.ts'
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { compileLessons } from '../../build/bundling/compile-lessons.ts'
-import { createInMemoryMemoizer } from '../../src/kernel/memoize.ts'
+import { createInMemoryMemoizer } from '../../src/engine/kernel/memoize.ts'
 import { compileCourse } from '../../src/loading/compile.ts'
 import { refusal, tinyLesson } from '../course/tiny-lesson.ts'
 

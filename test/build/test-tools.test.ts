@@ -72,7 +72,7 @@ it('the changed files include those that git does not track yet', () => {
 })
 
 it.each([
-  ['src/sim/network.ts', 'test/course/every-lesson.test.ts', true],
+  ['src/engine/sim/network.ts', 'test/course/every-lesson.test.ts', true],
   ['src/tui/home/new.ts', 'test/course/every-lesson.test.ts', false],
   ['src/tui/home/new.ts', 'test/tui/home/home.test.ts', true],
   ['src/tui/home/new.ts', 'test/tui/quiz/quiz.test.ts', false],
@@ -87,7 +87,7 @@ it.each([
   ['lessons/exercises/new/judge.ts', 'test/exercise/machine.test.ts', true],
   ['test/support/setup.ts', 'test/tui/quiz/quiz.test.ts', true],
   ['lessons/exercises/new/judge.ts', 'test/exercise/exercises.long.test.ts', true],
-  ['src/protocols/raft/election.ts', 'test/protocols/raft/safety.alone.test.ts', true],
+  ['src/engine/protocols/raft/election.ts', 'test/engine/protocols/raft/safety.alone.test.ts', true],
   ['src/authoring/check-lesson.ts', 'test/authoring/lesson-command.slow.test.ts', true],
   ['docs/labs.md', 'test/build/documents.test.ts', true],
   ['LICENSE', 'test/tidy.test.ts', true],

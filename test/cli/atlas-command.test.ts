@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runLab } from '../../src/lab/runner/run-lab.ts'
+import { runLab } from '../../src/engine/lab/runner/run-lab.ts'
 import { resolveRunCode } from '../../src/loading/resolve-run-code.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'

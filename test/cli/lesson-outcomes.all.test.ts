@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { tinyLesson } from '../course/tiny-lesson.ts'
-import { labWith, READ_GOAL } from '../player/toy-game.ts'
+import { labWith, READ_GOAL } from '../engine/player/toy-game.ts'
 import { folderWith } from './folder-with.ts'
 import { netsplit } from './session.ts'
 

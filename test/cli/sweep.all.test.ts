@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { raftLab } from '../lab/mini-labs.ts'
+import { raftLab } from '../engine/lab/mini-labs.ts'
 import { freshHome } from '../progress/home.ts'
 import { netsplit } from './session.ts'
 

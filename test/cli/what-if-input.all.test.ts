@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readTypedChanges } from '../../src/cli/commands/run/typed-change.ts'
 import { answerWhatIf } from '../../src/cli/commands/run/what-if.ts'
-import { formatChange } from '../../src/lab/language/change.ts'
+import { formatChange } from '../../src/engine/lab/language/change.ts'
 import { Choices } from '../support/choices.ts'
 import { sampled } from '../support/course-sample.ts'
 import { sample, sweepSize } from '../support/sample.ts'

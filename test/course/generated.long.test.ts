@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { checkLinearizable } from '../../src/check/linearizable.ts'
-import { objectModels } from '../../src/check/model.ts'
 import {
   generateConflictingWritesSetup,
   simulateConflictingWrites,
@@ -21,7 +19,9 @@ import {
 } from '../../src/course/generated/quorum-read-question.ts'
 import { validateMisconceptions } from '../../src/course/questions/misconceptions.ts'
 import { quizQuestionSchema } from '../../src/course/questions/quiz-question.ts'
-import type { History, Operation } from '../../src/kernel/operation.ts'
+import { checkLinearizable } from '../../src/engine/check/linearizable.ts'
+import { objectModels } from '../../src/engine/check/model.ts'
+import type { History, Operation } from '../../src/engine/kernel/operation.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const expectedSurvivingValues = setup => {

@@ -3,9 +3,9 @@ import { lessonsAndChapters } from '../../src/course/catalogue/course.ts'
 import { textWithStops } from '../../src/course/lesson/page-text.ts'
 import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
 import { goalsOfTask, resolveTask } from '../../src/course/play/task.ts'
-import { screenLettersOf } from '../../src/lab/definition/screen-letter.ts'
-import { resolveLabWithBuiltIns } from '../../src/lab/tasks/lab-evaluator.ts'
-import { controlsOf, describeSetting } from '../../src/player/controls.ts'
+import { screenLettersOf } from '../../src/engine/lab/definition/screen-letter.ts'
+import { resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
+import { controlsOf, describeSetting } from '../../src/engine/player/controls.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 const stringsIn = value => (typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn))

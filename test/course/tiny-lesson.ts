@@ -1,5 +1,5 @@
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { createLabEvaluator } from '../../src/lab/tasks/lab-evaluator.ts'
+import { createLabEvaluator } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { validateLessonReferences } from '../../src/loading/load-course-folder.ts'
 import { loadLesson } from '../../src/loading/load-lesson.ts'
 

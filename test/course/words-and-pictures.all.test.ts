@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { play } from '../player/toy-game.ts'
+import { play } from '../engine/player/toy-game.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { shareRuns } from '../support/shared-runs.ts'
 import { Trial } from '../tui/app/trial.ts'

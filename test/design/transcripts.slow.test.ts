@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { formatDay } from '../../src/cli/commands/design/check-design.ts'
 import { explainDay } from '../../src/design/explaining/explain-day.ts'
 import { judgeAimedFaults, judgeDay, SEEDS } from '../../src/design/judge-design.ts'
-import { runToCompletion } from '../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { readSample, released } from '../compatibility/samples.ts'
 import { PINNED_WEEKS } from './pinned-weeks.ts'
 

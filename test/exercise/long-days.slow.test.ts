@@ -9,11 +9,11 @@ import {
   mix,
 } from '../../lessons/exercises/netsplit-days.ts'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
+import { formatRoughDurationMs as storyDuration } from '../../src/engine/kernel/time.ts'
 import { WATCHDOG_MEMORY_INDEXES } from '../../src/exercise/code/execution-monitor.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { checkJudge } from '../../src/exercise/judge/check-judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { formatRoughDurationMs as storyDuration } from '../../src/kernel/time.ts'
 
 const MACHINES = `export function user(machine, world) {
   world.on('ask', () => machine.call('n1', 'ask', {}, { timeoutMs: 100 }).catch(() => null))

@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/lab/tasks/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { labsBuildingOn } from '../../src/loading/lab-bases.ts'
 import { loadLabDefinition, readLabFile } from '../../src/loading/load-lab.ts'
 import { folderWith } from '../cli/folder-with.ts'

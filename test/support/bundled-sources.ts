@@ -20,7 +20,7 @@ const sharingRuns = {
   name: 'shared-runs',
   setup: ({ onResolve }) =>
     onResolve({ filter: /extend-forecast/ }, ({ importer }) =>
-      importer === resolve('src/player/playback.ts') ? { path: resolve(SHARED_RUNS) } : null,
+      importer === resolve('src/engine/player/playback.ts') ? { path: resolve(SHARED_RUNS) } : null,
     ),
 }
 

@@ -1,5 +1,5 @@
 import type { Course } from '../../src/course/catalogue/course-content.ts'
-import { createLabEvaluator } from '../../src/lab/tasks/lab-evaluator.ts'
+import { createLabEvaluator } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { type LoadCourseOptions, loadCourseFolder } from '../../src/loading/load-course-folder.ts'
 
 /** Every figure in the prose becomes 7, because measuring the real ones takes many runs. */

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { reportOutcomes } from '../../src/player/outcomes/report.ts'
+import { reportOutcomes } from '../../src/engine/player/outcomes/report.ts'
 import { gameOf } from '../../src/tui/lesson/lesson-state.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { bundledCourse } from './bundled-course.ts'

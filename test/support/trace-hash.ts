@@ -1,8 +1,8 @@
-import { canonicalJson, type Json } from '../../src/kernel/json.ts'
-import type { TraceEvent } from '../../src/kernel/trace.ts'
-import { FNV_OFFSET_BASIS, fnv1a64, word64ToHex } from '../../src/sim/fnv.ts'
-import type { SimSpec } from '../../src/sim/spec.ts'
-import type { World } from '../../src/sim/world.ts'
+import { canonicalJson, type Json } from '../../src/engine/kernel/json.ts'
+import type { TraceEvent } from '../../src/engine/kernel/trace.ts'
+import { FNV_OFFSET_BASIS, fnv1a64, word64ToHex } from '../../src/engine/sim/fnv.ts'
+import type { SimSpec } from '../../src/engine/sim/spec.ts'
+import type { World } from '../../src/engine/sim/world.ts'
 
 /**
  * Sixteen hexadecimal digits for a trace: FNV-1a over the canonical text of its events. Runs with the same hash are the

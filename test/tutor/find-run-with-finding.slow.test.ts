@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import type { FindingName } from '../../src/check/finding.ts'
 import { loadLabByName } from '../../src/course/labs/labs.ts'
-import { parseScript } from '../../src/lab/language/script-text.ts'
-import { runLab } from '../../src/lab/runner/run-lab.ts'
+import type { FindingName } from '../../src/engine/check/finding.ts'
+import { parseScript } from '../../src/engine/lab/language/script-text.ts'
+import { runLab } from '../../src/engine/lab/runner/run-lab.ts'
 import {
   createSearchMode,
   type FindingSearchJob,

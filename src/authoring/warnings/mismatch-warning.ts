@@ -1,9 +1,9 @@
-import type { RunError } from '../../kernel/run-error.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { findMismatch, findPossibleMismatch } from '../../lab/run/mismatches.ts'
-import type { RunInputs } from '../../lab/run/run-state.ts'
-import { RunView } from '../../lab/run/run-view.ts'
-import { createRun } from '../../lab/runner/create-run.ts'
+import type { RunError } from '../../engine/kernel/run-error.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { findMismatch, findPossibleMismatch } from '../../engine/lab/run/mismatches.ts'
+import type { RunInputs } from '../../engine/lab/run/run-state.ts'
+import { RunView } from '../../engine/lab/run/run-view.ts'
+import { createRun } from '../../engine/lab/runner/create-run.ts'
 import { observeRun, trialRunsOf } from './trial-runs.ts'
 
 /** Finds a node that sends to one that ignores its protocol. Throws RunError if such a message ends a run. */

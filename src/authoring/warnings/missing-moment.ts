@@ -1,9 +1,9 @@
 import type { Page } from '../../course/lesson/page.ts'
-import { runToCompletion } from '../../kernel/sliced.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
-import { seekToCondition } from '../../player/seek-to-condition.ts'
-import { createStageRun } from '../../player/stage-run.ts'
+import { runToCompletion } from '../../engine/kernel/sliced.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { parseKnobsAndScript } from '../../engine/lab/language/script-text.ts'
+import { seekToCondition } from '../../engine/player/seek-to-condition.ts'
+import { createStageRun } from '../../engine/player/stage-run.ts'
 
 /** Says why the page does not open at the moment that its `at:` names. Undefined if it does, or names none. */
 export const whyMomentIsMissing = (page: Page, lab: Lab): string | undefined => {

@@ -1,9 +1,9 @@
-import type { Json } from '../../kernel/json.ts'
-import { parseEntryField, splitOptionPath } from '../../lab/definition/entry-field.ts'
-import type { Lab, ProtocolConfig } from '../../lab/definition/lab.ts'
-import type { DefinitionPath } from '../../lab/definition/lab-error.ts'
-import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
-import { parseStaticNodeSet } from '../../lab/definition/resolve-nodes.ts'
+import type { Json } from '../../engine/kernel/json.ts'
+import { parseEntryField, splitOptionPath } from '../../engine/lab/definition/entry-field.ts'
+import type { Lab, ProtocolConfig } from '../../engine/lab/definition/lab.ts'
+import type { DefinitionPath } from '../../engine/lab/definition/lab-error.ts'
+import type { KnobValueDefinition } from '../../engine/lab/definition/lab-schema.ts'
+import { parseStaticNodeSet } from '../../engine/lab/definition/resolve-nodes.ts'
 
 /** One place where a lab file sets a protocol option. */
 export interface OptionSetting {

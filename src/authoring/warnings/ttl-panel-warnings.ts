@@ -1,8 +1,8 @@
-import { joinWithOr } from '../../kernel/join-words.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { LabError } from '../../lab/definition/lab-error.ts'
-import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
-import { parseStaticNodeSet } from '../../lab/definition/resolve-nodes.ts'
+import { joinWithOr } from '../../engine/kernel/join-words.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { LabError } from '../../engine/lab/definition/lab-error.ts'
+import { possibleProtocols } from '../../engine/lab/definition/possible-protocols.ts'
+import { parseStaticNodeSet } from '../../engine/lab/definition/resolve-nodes.ts'
 
 const PROTOCOLS_WITH_TTL_ENTRIES = ['cache', 'name-registry', 'locator']
 

@@ -1,10 +1,10 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { pageOfGoal } from '../../course/lesson/tasks-in-use.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { LabError } from '../../lab/definition/lab-error.ts'
-import type { ScheduledCommand } from '../../lab/language/command.ts'
-import { formatCommand } from '../../lab/language/command-text.ts'
-import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { LabError } from '../../engine/lab/definition/lab-error.ts'
+import type { ScheduledCommand } from '../../engine/lab/language/command.ts'
+import { formatCommand } from '../../engine/lab/language/command-text.ts'
+import { parseKnobsAndScript } from '../../engine/lab/language/script-text.ts'
 
 const textsOf = (commands: readonly ScheduledCommand[]): readonly string[] => commands.map(one => formatCommand(one.do))
 

@@ -5,9 +5,9 @@ import { applyChanges, type Change } from '../../design/changing/apply-changes.t
 import type { Design } from '../../design/reading/schema.ts'
 import { designErrorsOf } from '../../design/reading/validate-design.ts'
 import { allWrittenSteps, CALL_OPTIONS, type WrittenStep } from '../../design/reading/written-steps.ts'
-import { fieldsOf } from '../../kernel/fields-of.ts'
-import { LabError } from '../../lab/definition/lab-error.ts'
-import { capitalise } from '../../lab/story/sentence.ts'
+import { fieldsOf } from '../../engine/kernel/fields-of.ts'
+import { LabError } from '../../engine/lab/definition/lab-error.ts'
+import { capitalise } from '../../engine/lab/story/sentence.ts'
 import type { Decision } from '../brief-schema.ts'
 import { type RowKind, stepIdOf } from './subject.ts'
 

@@ -1,5 +1,5 @@
 import type { Change } from '../../design/changing/apply-changes.ts'
-import { formatDuration } from '../../kernel/time.ts'
+import { formatDuration } from '../../engine/kernel/time.ts'
 import type { OfferedValue, Option } from './subject.ts'
 
 type Values = Pick<Option, 'values' | 'start' | 'priceTag'>

@@ -3,7 +3,7 @@ import { addedPartsFor, type Change, type Settings } from '../../design/changing
 import { type Plan, partOf } from '../../design/reading/plan.ts'
 import type { Design } from '../../design/reading/schema.ts'
 import { allWrittenSteps, type WrittenStep } from '../../design/reading/written-steps.ts'
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { Offer } from './offer-schema.ts'
 import { amounts, asCount, asDuration, priceTagOf, yesOrNo } from './option-values.ts'
 import { listKeyOf, type OfferedValue, type Option, type Refusal, type STEP_ROWS, stepIdOf } from './subject.ts'

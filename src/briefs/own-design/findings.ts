@@ -6,9 +6,9 @@ import { type Mechanism, mechanismTextsOf } from '../../design/explaining/mechan
 import type { DataPromise } from '../../design/reading/demands.ts'
 import { partOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { formatCount, pluralOf } from '../../kernel/plural.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { joinWithAnd } from '../../engine/kernel/join-words.ts'
+import { formatCount, pluralOf } from '../../engine/kernel/plural.ts'
 import type { OwnDesign } from './own-design.ts'
 import { AIMED_DAY_ID, numberOf, type ReviewedDay } from './review-design.ts'
 

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { DEFAULT_SERVED_PERCENT } from '../../design/reading/defaults.ts'
 import { promiseSchema } from '../../design/reading/demands-schema.ts'
 import { type Design, designSchema } from '../../design/reading/schema.ts'
-import type { DeepReadonly } from '../../lab/definition/deep-readonly.ts'
+import type { DeepReadonly } from '../../engine/lab/definition/deep-readonly.ts'
 
 const percent = z.number().min(0).max(100)
 

@@ -6,7 +6,7 @@ import type { Plan } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { type ScaledDesign, scaleLoad } from '../../design/reading/scale-load.ts'
 import type { Design } from '../../design/reading/schema.ts'
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { OwnDesignFile } from './own-design-schema.ts'
 
 /** A user's system, with the days that follow from its parts. Its `design` is what is run, and may be scaled. */

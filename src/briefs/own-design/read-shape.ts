@@ -3,12 +3,12 @@
 
 import type * as z from 'zod'
 import { VERBS } from '../../design/reading/written-steps.ts'
+import { fieldsOf, valueAt } from '../../engine/kernel/fields-of.ts'
+import { joinWithOr } from '../../engine/kernel/join-words.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import { formatSuggestion, isLikelyTypo, sortBySimilarity } from '../../engine/kernel/suggestion.ts'
+import { type DefinitionPath, LabError } from '../../engine/lab/definition/lab-error.ts'
 import { describeIssue, knownKeysOf } from '../../files/yaml-file.ts'
-import { fieldsOf, valueAt } from '../../kernel/fields-of.ts'
-import { joinWithOr } from '../../kernel/join-words.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import { formatSuggestion, isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
-import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import { asMeant } from './forgiving-yaml.ts'
 import { type OwnDesignFile, ownDesignSchema } from './own-design-schema.ts'
 

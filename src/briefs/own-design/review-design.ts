@@ -3,8 +3,8 @@ import { formatBound, shortestBoundOf } from '../../design/explaining/describe-l
 import { describeAimedFaults } from '../../design/explaining/facts.ts'
 import { judgeAimedFaults, judgeDay, SEEDS, type Watcher } from '../../design/judge-design.ts'
 import type { DataPromise, Demands } from '../../design/reading/demands.ts'
-import type { Sliced } from '../../kernel/sliced.ts'
-import { sum } from '../../kernel/sum.ts'
+import type { Sliced } from '../../engine/kernel/sliced.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import type { OwnDesign } from './own-design.ts'
 
 export const AIMED_DAY_ID = 'aimed'

@@ -2,9 +2,9 @@
 import { diffArrays } from 'diff'
 import { stringify } from 'yaml'
 import type { Revision } from '../../design/changing/apply-changes.ts'
-import { fieldsOf, valueAt } from '../../kernel/fields-of.ts'
-import { isSameJson, type Json } from '../../kernel/json.ts'
-import type { DefinitionPath as Path } from '../../lab/definition/lab-error.ts'
+import { fieldsOf, valueAt } from '../../engine/kernel/fields-of.ts'
+import { isSameJson, type Json } from '../../engine/kernel/json.ts'
+import type { DefinitionPath as Path } from '../../engine/lab/definition/lab-error.ts'
 import { copyEntry, hang, insertEntry, isFlow, keysAt, removeEntry, replaceValue, unfold } from './yaml-edits.ts'
 
 /** The habits of a file, which new text follows. */

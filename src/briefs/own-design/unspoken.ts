@@ -7,7 +7,7 @@ import { countedStepsOf, type Lapse, type Lapses, noteLapses } from '../../desig
 import { requestOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { runScenario } from '../../design/running/run-scenario.ts'
-import type { Sliced } from '../../kernel/sliced.ts'
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { aimedFaultsFor, type OwnDesign } from './own-design.ts'
 
 export function* noteAimedLapses(own: OwnDesign, request: string, lapses: Lapses): Sliced<void> {

@@ -6,6 +6,8 @@ import {
   type JournalCourse,
   progressOfJournal,
 } from '../../course/migrations/progress/convert-journal.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import {
   fileNamesIn,
   filesBelow,
@@ -15,8 +17,6 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../files/list-files.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { formatCount } from '../../kernel/plural.ts'
 import { effectiveProgressEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'

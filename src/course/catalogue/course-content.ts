@@ -1,6 +1,6 @@
 import type { Brief } from '../../briefs/brief-schema.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { ContentError } from '../../files/content-error.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
 import type { Case, CaseVariant } from '../cases/case.ts'
 import type { Exercise } from '../exercises/exercise.ts'

@@ -1,4 +1,4 @@
-import type { Json } from '../../kernel/json.ts'
+import type { Json } from '../../engine/kernel/json.ts'
 import type { Certainty, QuizAnswer } from '../questions/grade.ts'
 
 /** Events with a higher `v` are kept but ignored. */

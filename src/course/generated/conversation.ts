@@ -1,8 +1,8 @@
-import { formatNodeId } from '../../check/format.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
-import { resolveLabWithBuiltIns } from '../../lab/tasks/lab-evaluator.ts'
-import type { SeededRandom } from '../../sim/seeded-random.ts'
+import { formatNodeId } from '../../engine/check/format.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../engine/lab/story/space-time-events.ts'
+import { resolveLabWithBuiltIns } from '../../engine/lab/tasks/lab-evaluator.ts'
+import type { SeededRandom } from '../../engine/sim/seeded-random.ts'
 import type { QuestionIllustration } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 

@@ -1,5 +1,5 @@
-import { lookup } from '../../kernel/lookup.ts'
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import {
   allLessons,
   type CourseIndex,

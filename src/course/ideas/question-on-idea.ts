@@ -1,5 +1,5 @@
-import { groupBy } from '../../kernel/group-by.ts'
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import { allQuestionSets, askedQuestionIds, type CourseIndex, traitsOf } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { DIFFICULTIES } from '../questions/difficulty.ts'

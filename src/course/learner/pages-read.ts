@@ -1,4 +1,4 @@
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { allChapters, type CourseIndex, type LessonSummary, type Track } from '../catalogue/course.ts'
 import type { RouteStop } from '../route/route.ts'
 import { statusInCourse } from './completion.ts'

@@ -1,6 +1,6 @@
+import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { ContentError } from '../../files/content-error.ts'
 import type { YamlFile } from '../../files/yaml-file.ts'
-import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { mainPath } from './main-path.ts'

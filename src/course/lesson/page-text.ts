@@ -1,4 +1,4 @@
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import type { Page } from './page.ts'
 import { type InlineText, inlinesOfBlock, type ProseBlock } from './prose.ts'
 

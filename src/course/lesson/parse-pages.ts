@@ -1,6 +1,6 @@
+import { idFromText, STABLE_ID_PATTERN } from '../../engine/kernel/stable-ids.ts'
+import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { ContentError } from '../../files/content-error.ts'
-import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
-import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { withoutFencedCode } from './code-fences.ts'
 import { parseMarkdown } from './markdown.ts'
 import {

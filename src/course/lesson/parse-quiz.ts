@@ -1,6 +1,6 @@
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { parseYamlWithSchema, type YamlFile } from '../../files/yaml-file.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { type CaseEntry, type QuizQuestion, quizSchema } from '../questions/quiz-question.ts'
 import { isSnippet } from '../questions/snippet.ts'
 import { findPageOrSuccessor, type PagesOfLesson } from './former-pages.ts'

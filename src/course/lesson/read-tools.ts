@@ -1,9 +1,9 @@
 import * as z from 'zod'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { ContentError } from '../../files/content-error.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../../files/yaml-file.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { Lesson } from './lesson.ts'
 import type { ToolInLesson } from './tool.ts'
 

@@ -1,6 +1,6 @@
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
+import { panelDefinitionsOf } from '../../engine/lab/panels/resolve-panels.ts'
 import { ContentError } from '../../files/content-error.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import { panelDefinitionsOf } from '../../lab/panels/resolve-panels.ts'
 import type { Page } from './page.ts'
 import { namesInShowList } from './show-list.ts'
 

@@ -1,6 +1,6 @@
+import { lookup } from '../../engine/kernel/lookup.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { ContentError } from '../../files/content-error.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { Page } from './page.ts'
 import { textWithStops, transformPageText } from './page-text.ts'
 import { type InlineText, inlinesOfBlock } from './prose.ts'

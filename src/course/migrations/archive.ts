@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import { ContentError } from '../../files/content-error.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { ArchivedLabs } from './archived-labs.ts'
 import type { ArchivedPages } from './archived-pages.ts'
 import type { ArchivedQuestions } from './archived-questions.ts'

@@ -1,4 +1,4 @@
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { COURSE_FORMAT } from '../catalogue/course-file.ts'
 import { readArchive } from './archive.ts'
 

@@ -1,8 +1,8 @@
 import * as z from 'zod'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../../files/yaml-file.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import {
   type CourseIndex,
   type LessonSummary,

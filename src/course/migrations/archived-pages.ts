@@ -1,4 +1,4 @@
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { FormerPages, Successor } from '../lesson/former-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { PageTask } from '../lesson/page.ts'

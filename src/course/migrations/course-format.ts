@@ -1,10 +1,10 @@
 import { join, resolve } from 'node:path'
+import { fieldsOf } from '../../engine/kernel/fields-of.ts'
+import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import { ContentError, catchContentError } from '../../files/content-error.ts'
 import { findFile } from '../../files/list-files.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, type YamlFile } from '../../files/yaml-file.ts'
-import { fieldsOf } from '../../kernel/fields-of.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { COURSE_FORMAT } from '../catalogue/course-file.ts'
 
 /** The nearest folder, from this one upwards, that has a `course.yaml`. */

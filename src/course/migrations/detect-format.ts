@@ -4,10 +4,10 @@
  * like any other; it is never rewritten.
  */
 import type * as z from 'zod'
+import { LabError } from '../../engine/lab/definition/lab-error.ts'
+import { labSchema } from '../../engine/lab/definition/lab-schema.ts'
+import { resolveLabWithBuiltIns } from '../../engine/lab/tasks/lab-evaluator.ts'
 import type { YamlFile } from '../../files/yaml-file.ts'
-import { LabError } from '../../lab/definition/lab-error.ts'
-import { labSchema } from '../../lab/definition/lab-schema.ts'
-import { resolveLabWithBuiltIns } from '../../lab/tasks/lab-evaluator.ts'
 import { isChapter, type Lesson } from '../lesson/lesson.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'

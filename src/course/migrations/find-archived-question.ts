@@ -1,4 +1,4 @@
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { SelfContainedQuestion } from '../questions/quiz-question.ts'
 import type { HandWrittenQuestionRef } from '../quiz/quiz-topic.ts'
 import { readArchive } from './archive.ts'

@@ -4,8 +4,8 @@
  * are made here, once, so that it plays as it did. Do not improve them: that would change how stored lessons play.
  */
 
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import type { GoalDefinition } from '../../lab/definition/task-schema.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
+import type { GoalDefinition } from '../../engine/lab/definition/task-schema.ts'
 import { type Page, printableKeysOf } from '../lesson/page.ts'
 import type { PageStop } from '../lesson/page-stops.ts'
 import { inlinesOfBlock } from '../lesson/prose.ts'

@@ -1,6 +1,6 @@
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { parseYamlFile } from '../../files/yaml-file.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
 import { COURSE_FORMAT } from '../catalogue/course-file.ts'
 import type { LabFile } from '../lesson/lesson-files.ts'
 import type { LabDefinitionWithMigrationReport } from './lab/migrate-lab.ts'

@@ -1,6 +1,6 @@
+import { fieldsOf } from '../../engine/kernel/fields-of.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, type YamlFile } from '../../files/yaml-file.ts'
-import { fieldsOf } from '../../kernel/fields-of.ts'
 import { hasLostPages } from '../lesson/former-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { mapValues } from './map-values.ts'

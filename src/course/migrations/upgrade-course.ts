@@ -1,9 +1,9 @@
 // Converts the files of an older course to today's format, in memory. Each function is called where its file is read.
 
 import { dirname } from 'node:path'
+import { fieldsOf } from '../../engine/kernel/fields-of.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import type { YamlFile } from '../../files/yaml-file.ts'
-import { fieldsOf } from '../../kernel/fields-of.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { courseFormatAround, formatOfCourseFile } from './course-format.ts'
 import { labWithTodaysKeys, lessonWithTodaysKeys } from './former-keys.ts'

@@ -1,15 +1,15 @@
-import { mapInSlices, type Sliced } from '../../kernel/sliced.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
-import { puzzleTimeLimitUs } from '../../lab/tasks/puzzle.ts'
-import { trialsOfSolution } from '../../lab/tasks/trial.ts'
-import { workloadEndUsOf } from '../../player/forecast.ts'
+import { mapInSlices, type Sliced } from '../../engine/kernel/sliced.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import { settingsForEveryKnob } from '../../engine/lab/definition/lab-spec.ts'
+import { puzzleTimeLimitUs } from '../../engine/lab/tasks/puzzle.ts'
+import { trialsOfSolution } from '../../engine/lab/tasks/trial.ts'
+import { workloadEndUsOf } from '../../engine/player/forecast.ts'
 import {
   createStageRunInSlices,
   restartStageRunInSlices,
   type StageRun,
   stageRunWithSession,
-} from '../../player/stage-run.ts'
+} from '../../engine/player/stage-run.ts'
 import type { Page, ShowEntry } from '../lesson/page.ts'
 import { withGoalSolved } from './expected-run.ts'
 import { createPuzzleRun } from './puzzle-run.ts'

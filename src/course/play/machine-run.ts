@@ -1,8 +1,14 @@
-import type { Lab } from '../../lab/definition/lab.ts'
-import type { MachineGoal, ResolvedRunDefinition } from '../../lab/definition/tasks.ts'
-import { openSituationOf, resultOf, runOfCase, type Trial, trialsOfSolution } from '../../lab/tasks/trial.ts'
-import { PLAIN_STAGING } from '../../player/direction.ts'
-import { createStageRun, type StageRun, setupEndUsOf, stageRunAt, withDirection } from '../../player/stage-run.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import type { MachineGoal, ResolvedRunDefinition } from '../../engine/lab/definition/tasks.ts'
+import { openSituationOf, resultOf, runOfCase, type Trial, trialsOfSolution } from '../../engine/lab/tasks/trial.ts'
+import { PLAIN_STAGING } from '../../engine/player/direction.ts'
+import {
+  createStageRun,
+  type StageRun,
+  setupEndUsOf,
+  stageRunAt,
+  withDirection,
+} from '../../engine/player/stage-run.ts'
 import type { Page } from '../lesson/page.ts'
 import { drawsMessages } from './page-direction.ts'
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
 import { answersTo, passesOf } from '../learner/answer-history.ts'
 import type { Progress } from '../learner/progress.ts'
 import { codeReviewOf, type QuizTopic, questionsPerSitting } from './quiz-topic.ts'

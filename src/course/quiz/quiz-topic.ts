@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatCount } from '../../kernel/plural.ts'
-import { sum } from '../../kernel/sum.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import {
   allLessons,
   allQuestionSets,

@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../kernel/time.ts'
+import { DAY_MS } from '../../engine/kernel/time.ts'
 import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
 export interface ScheduledQuestion {

@@ -1,4 +1,4 @@
-import { runToCompletion } from '../../kernel/sliced.ts'
+import { runToCompletion } from '../../engine/kernel/sliced.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import type { Progress } from '../learner/progress.ts'

@@ -1,5 +1,5 @@
-import { lookup } from '../../kernel/lookup.ts'
-import type { Sliced } from '../../kernel/sliced.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { type ExplainingPage, isLessonOrChapter } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { CERTAINTY_GUESSED } from '../questions/grade.ts'

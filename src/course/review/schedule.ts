@@ -1,5 +1,5 @@
 import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs'
-import { DAY_MS } from '../../kernel/time.ts'
+import { DAY_MS } from '../../engine/kernel/time.ts'
 import { allQuestionSets, type CourseIndex, questionSetOf, traitsOf } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../questions/grade.ts'

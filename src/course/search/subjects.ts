@@ -1,4 +1,4 @@
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
 import { type CourseIndex, lessonsAndChapters } from '../catalogue/course.ts'
 import { isLooseTextMatch } from '../glossary/find-entries.ts'
 import { headingOf } from '../lesson/heading.ts'

@@ -1,5 +1,5 @@
 // The causes of whole requests and jobs that failed or were late.
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { jobsAround, type Machine, partOf, type Step } from '../reading/plan.ts'
 import { hasCrashedConsumer, isPoisonCrash, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'

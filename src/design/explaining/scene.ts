@@ -1,8 +1,8 @@
 // What a story is about: the requests that the harm needed, the calls of theirs that matter, and the faults around
 // them.
-import { groupBy } from '../../kernel/group-by.ts'
-import { parseRequestId } from '../../kernel/ids.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { parseRequestId } from '../../engine/kernel/ids.ts'
+import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { flatten, isGroup, type Machine, type Plan, type Step } from '../reading/plan.ts'
 import { namesIn } from '../reading/promised-steps.ts'
 import type { DesignRun } from '../running/run-scenario.ts'

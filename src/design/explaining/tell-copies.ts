@@ -1,10 +1,10 @@
 // What the stores and providers did for one customer, as moments of a story.
 
-import { groupBy } from '../../kernel/group-by.ts'
-import type { Json } from '../../kernel/json.ts'
-import { withArticle } from '../../kernel/plural.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { undoNameOf } from '../../protocols/services/app-messages.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import type { Json } from '../../engine/kernel/json.ts'
+import { withArticle } from '../../engine/kernel/plural.ts'
+import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
+import { undoNameOf } from '../../engine/protocols/services/app-messages.ts'
 import { behind, type Part, primaryWordOf, replicationOf, type Step } from '../reading/plan.ts'
 import { answerOf, idInKey, type Note, nameInKey, notesOf, type RequestTrace, type Span } from '../running/spans.ts'
 import type { Moment } from './diagnosis.ts'

@@ -1,8 +1,8 @@
 // The data on a sequence diagram's arrows and marks. They call things what the story calls them.
 
-import type { Json } from '../../kernel/json.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import type { Json } from '../../engine/kernel/json.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import type { Scene } from '../explaining/scene.ts'
 import { idsOfScene } from '../explaining/story.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'

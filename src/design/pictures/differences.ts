@@ -1,4 +1,4 @@
-import type { SystemShape } from '../../lab/panels/shapes/system.ts'
+import type { SystemShape } from '../../engine/lab/panels/shapes/system.ts'
 import { isGroup, type Part, type Plan, type Step } from '../reading/plan.ts'
 
 const textOfPart = (part: Part | undefined): string =>

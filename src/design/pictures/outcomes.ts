@@ -1,4 +1,4 @@
-import type { Outcome, TimeSeries } from '../../lab/panels/shapes/time-chart.ts'
+import type { Outcome, TimeSeries } from '../../engine/lab/panels/shapes/time-chart.ts'
 import type { RequestTrace } from '../running/spans.ts'
 
 export interface Intervals {

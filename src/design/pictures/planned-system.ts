@@ -1,8 +1,8 @@
 // The diagram of a plan before anything has run. Its loads come from arithmetic.
-import { formatCount } from '../../kernel/plural.ts'
-import { sum } from '../../kernel/sum.ts'
-import { formatDuration } from '../../kernel/time.ts'
-import type { SystemPart, SystemPlace, SystemShape } from '../../lab/panels/shapes/system.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { sum } from '../../engine/kernel/sum.ts'
+import { formatDuration } from '../../engine/kernel/time.ts'
+import type { SystemPart, SystemPlace, SystemShape } from '../../engine/lab/panels/shapes/system.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import { offeredLoadsOf, type Rates } from '../reading/offered-load.ts'

@@ -1,8 +1,8 @@
 // The diagram at one moment of a run. It shows what was recorded, and knows nothing of the faults.
-import { groupBy } from '../../kernel/group-by.ts'
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import { mean, sum } from '../../kernel/sum.ts'
-import type { SystemMachine, SystemPart, SystemShape, SystemWire } from '../../lab/panels/shapes/system.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import { mean, sum } from '../../engine/kernel/sum.ts'
+import type { SystemMachine, SystemPart, SystemShape, SystemWire } from '../../engine/lab/panels/shapes/system.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import type { Rates } from '../reading/offered-load.ts'
 import { type App, type Database, failsOver, type Machine, type Part, type Plan, partOf } from '../reading/plan.ts'

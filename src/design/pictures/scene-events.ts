@@ -1,8 +1,8 @@
 // What happens in a scene, as the arrows and marks of a sequence diagram between machines.
 
-import { formatDuration } from '../../kernel/time.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { SequenceMark } from '../../lab/panels/shapes/sequence.ts'
+import { formatDuration } from '../../engine/kernel/time.ts'
+import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
+import type { SequenceMark } from '../../engine/lab/panels/shapes/sequence.ts'
 import type { Role, Scene } from '../explaining/scene.ts'
 import { distanceMsOf, type Machine } from '../reading/plan.ts'
 import { wasOut } from '../running/observations.ts'

@@ -1,5 +1,5 @@
 // How large a design of one's own may be. Every part and link adds days, and every step adds work to each of them.
-import type { LabError } from '../../lab/definition/lab-error.ts'
+import type { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { MAX_MACHINES } from './defaults.ts'
 import { ancestorsOf, isGroup, type Plan } from './plan.ts'
 import { errorIf } from './validate-design.ts'

@@ -1,5 +1,5 @@
 // How long steps take, by arithmetic.
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { type App, distanceMsOf, isGroup, type Part, type Plan, patienceMsOf, type Step } from './plan.ts'
 
 /** The mean for a message within one place. */

@@ -1,4 +1,4 @@
-import type { Json } from '../../kernel/json.ts'
+import type { Json } from '../../engine/kernel/json.ts'
 import type { Request } from '../reading/plan.ts'
 import type { Recording } from './recorder.ts'
 import { callsFor, idsInCall, isConfirmed, type RequestTrace } from './spans.ts'

@@ -1,13 +1,13 @@
 // What a run recorded: for each request, the tree of its calls. Audits, causes, stories and pictures all read this.
 
-import { groupBy } from '../../kernel/group-by.ts'
-import type { MessageId } from '../../kernel/ids.ts'
-import type { Json, JsonObject } from '../../kernel/json.ts'
-import type { Operation } from '../../kernel/operation.ts'
-import type { LossReason, NodeStatus } from '../../kernel/trace.ts'
-import { CONNECTION_REFUSED, DECLINED, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { abortedIndexOf, handoverIn } from '../../protocols/services/app-state.ts'
-import type { Call, CallReply } from '../../protocols/shared/call.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import type { MessageId } from '../../engine/kernel/ids.ts'
+import type { Json, JsonObject } from '../../engine/kernel/json.ts'
+import type { Operation } from '../../engine/kernel/operation.ts'
+import type { LossReason, NodeStatus } from '../../engine/kernel/trace.ts'
+import { CONNECTION_REFUSED, DECLINED, NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
+import { abortedIndexOf, handoverIn } from '../../engine/protocols/services/app-state.ts'
+import type { Call, CallReply } from '../../engine/protocols/shared/call.ts'
 import {
   carrierOf,
   failuresBefore,

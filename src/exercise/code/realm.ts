@@ -1,7 +1,7 @@
 import { inspect, types } from 'node:util'
 import { constants, createContext, runInContext, Script } from 'node:vm'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import { type CodeErrorInfo, type CodeLocation, sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
 import { compileAndInstrument } from './compile.ts'
 import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'

@@ -1,9 +1,9 @@
 import { inspect } from 'node:util'
-import { formatNodeId } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
+import { formatNodeId } from '../../engine/check/format.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { formatUsAsSeconds, msToUs } from '../../engine/kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 

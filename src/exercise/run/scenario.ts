@@ -7,8 +7,8 @@ import type {
   Request,
 } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import { formatSuggestion } from '../../kernel/suggestion.ts'
-import type { SeededRandom } from '../../sim/seeded-random.ts'
+import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
+import type { SeededRandom } from '../../engine/sim/seeded-random.ts'
 import type { SteeringPlan } from './faults/steer.ts'
 
 /** The `id` stays the same when shrinking removes other requests. */

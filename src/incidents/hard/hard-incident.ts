@@ -1,5 +1,5 @@
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { SeededRandom } from '../../sim/seeded-random.ts'
+import { joinWithAnd } from '../../engine/kernel/join-words.ts'
+import { SeededRandom } from '../../engine/sim/seeded-random.ts'
 import { DECOYS, HARD_CAUSES, type HardCause, type HardSuspect } from './causes.ts'
 import { type Change, drawChanges, type IncidentScene, type Rollout } from './changes.ts'
 import { type Coincidence, drawCoincidence } from './coincidences.ts'

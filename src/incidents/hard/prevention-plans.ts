@@ -1,6 +1,6 @@
 import type { Decision, Round } from '../../briefs/brief-schema.ts'
 import type { Day, Fault } from '../../design/reading/demands.ts'
-import type { Json } from '../../kernel/json.ts'
+import type { Json } from '../../engine/kernel/json.ts'
 import type { HardCauseId } from './causes.ts'
 import { DECISIONS } from './prevention-decisions.ts'
 

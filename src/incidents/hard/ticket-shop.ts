@@ -4,9 +4,9 @@ import { setupOf } from '../../design/compiling/machine-setup.ts'
 import { type Machine, type Plan, partOf, requestOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import type { Design } from '../../design/reading/schema.ts'
-import type { Json } from '../../kernel/json.ts'
-import { sum } from '../../kernel/sum.ts'
-import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
+import type { Json } from '../../engine/kernel/json.ts'
+import { sum } from '../../engine/kernel/sum.ts'
+import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 
 export const REQUEST_KINDS = ['page', 'order'] as const
 export type RequestKind = (typeof REQUEST_KINDS)[number]

@@ -8,9 +8,9 @@ import {
   type Span,
   wasRedirected,
 } from '../../design/running/spans.ts'
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import { formatAxisDurationUs, formatSeconds } from '../../kernel/time.ts'
-import type { SpanRow } from '../../lab/panels/shapes/spans.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import { formatAxisDurationUs, formatSeconds } from '../../engine/kernel/time.ts'
+import type { SpanRow } from '../../engine/lab/panels/shapes/spans.ts'
 import { wrapIndex } from '../evidence.ts'
 import type { MonitoringPage } from '../figures.ts'
 import { numberOf, type ShopRequest } from './ledger.ts'

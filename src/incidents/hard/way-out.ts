@@ -1,4 +1,4 @@
-import type { Sliced } from '../../kernel/sliced.ts'
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { type Action, isConsumerPaused, isRolledBack } from './actions.ts'
 import { isCourierStuck, isReplicaFar } from './hard-incident.ts'
 import { hasHarmStopped } from './harm.ts'

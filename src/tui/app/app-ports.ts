@@ -1,7 +1,7 @@
 import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
+import type { LabSweepRequest, LabSweepResults } from '../../engine/lab/sweep/lab-runs.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
-import type { LabSweepRequest, LabSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'

@@ -1,5 +1,5 @@
-import type { SharedWork } from '../../kernel/sliced.ts'
-import { isComputing } from '../../player/playback-state.ts'
+import type { SharedWork } from '../../engine/kernel/sliced.ts'
+import { isComputing } from '../../engine/player/playback-state.ts'
 import { showsEntries } from '../home/menu-definition.tsx'
 import { type KeyScope, keyActionOf, type PressedKey } from '../keymap.ts'
 import {

@@ -1,5 +1,5 @@
 import { isLastPage } from '../../course/play/page-position.ts'
-import { pauseStageRun } from '../../player/stage-run.ts'
+import { pauseStageRun } from '../../engine/player/stage-run.ts'
 import { editState } from '../edit-state.ts'
 import { type AppModel, currentScreen, homeAfterFinishing, popScreen, replaceCurrentScreen } from './model.ts'
 

@@ -1,6 +1,6 @@
 import type { ReviewSection } from '../../course/ideas/design-review.ts'
+import type { LabSweepRequest } from '../../engine/lab/sweep/lab-runs.ts'
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
-import type { LabSweepRequest } from '../../lab/sweep/lab-runs.ts'
 import type { AtlasComparisonScreenState, AtlasSystemScreenState } from '../atlas/atlas-state.ts'
 import type { DesignState } from '../design/design-state.ts'
 import type { OwnDesignState } from '../design/own-design-state.ts'

@@ -1,6 +1,6 @@
 import type { ExplainingPage } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import { finishOpening, openPage } from '../lesson/open-page.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, pushScreen } from './model.ts'

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { PressedKey } from '../keymap.ts'
 import { withViKeys } from '../prose/list.ts'
 import { advanceReading, hasUnread, type PagedText, readsOn } from '../screen/pager.ts'

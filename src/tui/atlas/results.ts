@@ -3,7 +3,7 @@ import {
   type AtlasExperimentRow,
   formatExperimentResponse,
 } from '../../course/atlas/experiment.ts'
-import { PAUSED } from '../../player/playback-state.ts'
+import { PAUSED } from '../../engine/player/playback-state.ts'
 import type { Line, TextSpan } from '../line.ts'
 import { drawMap } from '../stage/map/map.ts'
 import { buildMapViewOfRun } from '../stage/map/map-of-run.ts'

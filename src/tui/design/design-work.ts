@@ -14,8 +14,8 @@ import { labelOfChoice } from '../../briefs/open/positions.ts'
 import type { DayResult } from '../../design/explaining/day-result.ts'
 import { mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
 import { judgeDesign } from '../../design/judge-design.ts'
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { SharedWork, type Sliced } from '../../kernel/sliced.ts'
+import { joinWithAnd } from '../../engine/kernel/join-words.ts'
+import { SharedWork, type Sliced } from '../../engine/kernel/sliced.ts'
 import { editState } from '../edit-state.ts'
 import {
   currentTryOf,

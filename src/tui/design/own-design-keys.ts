@@ -1,4 +1,4 @@
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { PressedKey } from '../keymap.ts'
 import { withViKeys } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'

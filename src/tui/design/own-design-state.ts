@@ -13,7 +13,7 @@ import { type ToldFinding, tellFindings } from '../../briefs/own-design/tell-fin
 import type { SavedDesign } from '../../briefs/own-design/watch-design.ts'
 import type { Example } from '../../design/explaining/day-result.ts'
 import { causesOf } from '../../design/pictures/day-pictures.ts'
-import { SharedWork } from '../../kernel/sliced.ts'
+import { SharedWork } from '../../engine/kernel/sliced.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
   advanceForTick,

@@ -1,5 +1,5 @@
 // What the screens of briefs and of own designs share: writing a page, scrolling it, and fitting it to the terminal.
-import type { SystemShape } from '../../lab/panels/shapes/system.ts'
+import type { SystemShape } from '../../engine/lab/panels/shapes/system.ts'
 import { systemPanel } from '../diagram/system/system-panel.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import { blankLine, type Line, line, truncateLine } from '../line.ts'

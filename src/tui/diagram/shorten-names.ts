@@ -1,4 +1,4 @@
-import { graphemesOf } from '../../kernel/graphemes.ts'
+import { graphemesOf } from '../../engine/kernel/graphemes.ts'
 import { takeColumns } from '../line.ts'
 import { stringWidth } from '../width.ts'
 

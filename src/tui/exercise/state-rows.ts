@@ -1,12 +1,12 @@
-import { replaceUnprintable } from '../../check/format.ts'
+import { replaceUnprintable } from '../../engine/check/format.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import type { TintedLabel } from '../../engine/lab/panels/label.ts'
 import { CLASS_NAME_KEY, containerKindOf, isContainerValue } from '../../exercise/replay/snapshot.ts'
 import {
   type DiskEntry,
   EMPTY_RECORDED_MACHINE_STATE,
   type RecordedMachineState,
 } from '../../exercise/run/recording.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import type { TintedLabel } from '../../lab/panels/label.ts'
 
 export interface MachineStateCell {
   readonly value: unknown

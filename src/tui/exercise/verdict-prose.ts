@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { formatCodeError } from '../../exercise/code/code-error.ts'
-import { formatCount } from '../../kernel/plural.ts'
 import { type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'

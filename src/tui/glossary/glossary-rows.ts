@@ -1,6 +1,6 @@
-import { allDetectors } from '../../check/findings/detectors.ts'
 import type { PageLink } from '../../course/catalogue/page-links.ts'
 import type { GlossaryEntry } from '../../course/glossary/glossary.ts'
+import { allDetectors } from '../../engine/check/findings/detectors.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 

@@ -1,4 +1,4 @@
-import type { Sliced } from '../../kernel/sliced.ts'
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { editState } from '../edit-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { faultGoalOf } from '../lesson/fault-keys.ts'

@@ -1,5 +1,5 @@
 import { currentPageOf } from '../../course/play/page-position.ts'
-import { goalAtRest } from '../../player/hands-on/attack.ts'
+import { goalAtRest } from '../../engine/player/hands-on/attack.ts'
 import { checklistLine, conditionMark } from '../lesson/checklist.ts'
 import { goalLines } from '../lesson/tasks/goal-lines.ts'
 import { tipsShownOf } from '../lesson/tips.ts'

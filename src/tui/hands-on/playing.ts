@@ -1,9 +1,9 @@
-import { runToCompletion, type Sliced } from '../../kernel/sliced.ts'
-import type { Direction } from '../../player/direction.ts'
-import { stopsUsOf } from '../../player/hands-on/rest.ts'
-import { playStageRun, tickStageRun } from '../../player/playback.ts'
-import { isComputing, isPlaying, PAUSED } from '../../player/playback-state.ts'
-import { type StageRun, stageRunWithSession, withDirection } from '../../player/stage-run.ts'
+import { runToCompletion, type Sliced } from '../../engine/kernel/sliced.ts'
+import type { Direction } from '../../engine/player/direction.ts'
+import { stopsUsOf } from '../../engine/player/hands-on/rest.ts'
+import { playStageRun, tickStageRun } from '../../engine/player/playback.ts'
+import { isComputing, isPlaying, PAUSED } from '../../engine/player/playback-state.ts'
+import { type StageRun, stageRunWithSession, withDirection } from '../../engine/player/stage-run.ts'
 import type { HandsOnRun } from './hands-on-state.ts'
 
 export const directionOf = ({ direction }: StageRun, stopsUs: readonly number[]): Direction => ({

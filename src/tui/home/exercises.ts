@@ -3,7 +3,7 @@ import { type ExerciseSummary, withWarmUpsFirst } from '../../course/exercises/e
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { hasFinishedRoute } from '../../course/learner/route-progress.ts'
 import { suggestionsAfter } from '../../course/review/suggestions.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries, DescribedMenuEntry } from '../screen/menu.tsx'

@@ -12,9 +12,9 @@ import {
   nextReviewOf,
   QUESTIONS_PER_REVIEW,
 } from '../../course/review/due.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { incidentMenuEntries, suggestedIncident } from '../incident/incident-entries.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { alignLeftAndRight, fitToWidth, type Line, line } from '../line.ts'

@@ -1,4 +1,4 @@
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { cursorAfterKey, withViKeys } from '../prose/list.ts'

@@ -1,6 +1,6 @@
 import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { describePractice } from '../screen/progress-marks.ts'

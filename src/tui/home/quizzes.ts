@@ -2,8 +2,8 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { latestQuizScore, type QuizScore } from '../../course/quiz/latest-quiz.ts'
 import { codeReviewsOf, quizMenuTopics, quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
-import { compareStrings } from '../../kernel/compare-strings.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
+import { compareStrings } from '../../engine/kernel/compare-strings.ts'
+import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
 type TitledScore = QuizScore & { readonly title: string }

@@ -1,5 +1,5 @@
 import { lessonProgress, sandboxPseudoLessonId } from '../../course/learner/progress.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import type { SandboxMenuLab, ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries, DescribedMenuEntry } from '../screen/menu.tsx'
 import { menuValueOf } from '../screen/menu-value.ts'

@@ -1,4 +1,6 @@
 // At the easy level the learner names a cause, and then chooses a remedy for it. First aid needs no diagnosis.
+
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { INCIDENT_CAUSES, type IncidentCause } from '../../incidents/causes.ts'
 import {
   describeHarmlessSkew,
@@ -21,7 +23,6 @@ import {
 } from '../../incidents/incident-simulation.ts'
 import { areRecentRequestsHealthy, filterToMetricsWindow, INCIDENT_ROUND_MS } from '../../incidents/round.ts'
 import { fillDbPlaceholders, isRemedyForOneDb, REMEDIES, type RemedyName } from '../../incidents/shop.ts'
-import type { Sliced } from '../../kernel/sliced.ts'
 import { blankLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { followUpPage, verdictOf } from './debrief.ts'

@@ -1,6 +1,6 @@
+import { sum } from '../../engine/kernel/sum.ts'
+import type { TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
 import type { Figure, MonitoringPage } from '../../incidents/figures.ts'
-import { sum } from '../../kernel/sum.ts'
-import type { TimeChartShape } from '../../lab/panels/shapes/time-chart.ts'
 import { sparklinesPanel } from '../diagram/chart/sparklines-panel.ts'
 import { timeChartPanel } from '../diagram/chart/time-chart-panel.ts'
 import { joinColumns, type Line, line, truncateLine } from '../line.ts'

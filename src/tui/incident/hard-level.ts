@@ -1,4 +1,8 @@
 // At the hard level the learner acts until the shop is whole, and then has one guess at the cause.
+
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { SharedWork, type Sliced } from '../../engine/kernel/sliced.ts'
 import { describeAction } from '../../incidents/hard/actions.ts'
 import { searchBestWay } from '../../incidents/hard/best-way.ts'
 import { describeRepairs, hardIncidentTips } from '../../incidents/hard/debrief.ts'
@@ -11,9 +15,6 @@ import { describeRepair, isShopWhole, repairsOf } from '../../incidents/hard/rep
 import { createHardSimulation, type HardSimulation, simulateUntilAlert } from '../../incidents/hard/simulation.ts'
 import { describeHarm, VIEWS } from '../../incidents/hard/views.ts'
 import { type Score, tryCountOf } from '../../incidents/share-text.ts'
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import { SharedWork, type Sliced } from '../../kernel/sliced.ts'
 import { drawMonitoringPage, PAGE_FRAME_ROWS } from './figure-panels.ts'
 import { drawHardDashboard } from './hard-dashboard.ts'
 import { bestWayOf, hardDebriefPages } from './hard-debrief.ts'

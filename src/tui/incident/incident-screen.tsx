@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { sum } from '../../engine/kernel/sum.ts'
 import { isIncidentDate } from '../../incidents/incident.ts'
-import { sum } from '../../kernel/sum.ts'
 import { spaced } from '../diagram/spaced.ts'
 import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { choiceLines } from '../prose/choices.ts'

@@ -1,10 +1,10 @@
 import type { Brief } from '../../briefs/brief-schema.ts'
 import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { SharedWork, type Sliced } from '../../engine/kernel/sliced.ts'
 import { type FaultReplayStep, faultReplayOf } from '../../incidents/fault-replay.ts'
 import type { Suspect } from '../../incidents/hard/causes.ts'
 import type { HardSimulation } from '../../incidents/hard/simulation.ts'
 import type { IncidentSimulation } from '../../incidents/incident-simulation.ts'
-import { SharedWork, type Sliced } from '../../kernel/sliced.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
 /** In `filter` the learner types. A menu's `path` has the labels of the options that led to it from the evidence. */

@@ -1,5 +1,5 @@
+import type { Sliced } from '../../engine/kernel/sliced.ts'
 import type { IncidentResult } from '../../incidents/share-text.ts'
-import type { Sliced } from '../../kernel/sliced.ts'
 import type { Line } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'

@@ -2,7 +2,7 @@ import { inlinesWithCode, type ProseBlock } from '../../course/lesson/prose.ts'
 import { isToRememberPage } from '../../course/lesson/to-remember-page.ts'
 import { type ToolInLesson, toolsOf } from '../../course/lesson/tool.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
-import { joinWithOr } from '../../kernel/join-words.ts'
+import { joinWithOr } from '../../engine/kernel/join-words.ts'
 import type { LessonState } from './lesson-state.ts'
 
 const MAX_TOOLS_IN_HINT = 3

@@ -1,7 +1,7 @@
 import { unopenedPageAt } from '../../course/play/opened-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { predictionPagesOf } from '../../course/play/prediction-page.ts'
-import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
+import { areShallowEqual, memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { fitProseColumns, type Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'

@@ -1,5 +1,5 @@
-import { isPlaying } from '../../player/playback-state.ts'
-import { searchForUndo, solutionOf, wayOnOf } from '../../player/ways.ts'
+import { isPlaying } from '../../engine/player/playback-state.ts'
+import { searchForUndo, solutionOf, wayOnOf } from '../../engine/player/ways.ts'
 import { inShownOrder } from '../stage/value-order.ts'
 import { gameOf, type LessonState } from './lesson-state.ts'
 import { prepareNextTrials } from './tasks/next-trials.ts'

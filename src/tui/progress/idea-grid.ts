@@ -1,6 +1,6 @@
 import type { Track } from '../../course/catalogue/course.ts'
 import type { KnownIdea } from '../../course/ideas/knowledge.ts'
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { joinColumns, type Line, line, lineWidth, truncateLine } from '../line.ts'
 import { withViKeys } from '../prose/list.ts'
 import { sanitizeLine } from '../sanitize.ts'

@@ -1,4 +1,4 @@
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import { type Line, line } from '../line.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'

@@ -1,5 +1,5 @@
 import type { InlineText, ProseBlock } from '../../course/lesson/prose.ts'
-import { assertNever } from '../../kernel/assert-never.ts'
+import { assertNever } from '../../engine/kernel/assert-never.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'

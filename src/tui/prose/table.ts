@@ -1,4 +1,4 @@
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { type Line, lineWidth } from '../line.ts'
 import { longestWordWidth, wrapText } from '../wrap-text.ts'
 

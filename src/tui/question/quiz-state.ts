@@ -10,7 +10,7 @@ import {
 } from '../../course/questions/grade.ts'
 import { predictionQuestionId } from '../../course/questions/prediction-question-id.ts'
 import { naturalOrder, shuffledOrder, withCatchAllsLast } from '../../course/questions/shuffle.ts'
-import { areShallowEqual } from '../../kernel/memoize-last.ts'
+import { areShallowEqual } from '../../engine/kernel/memoize-last.ts'
 import type { NumberedOptions } from '../prose/numbered-options.ts'
 import { type AnswerFormat, type AnswerInput, createAnswerInput } from './answer-input.ts'
 

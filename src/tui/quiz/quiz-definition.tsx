@@ -1,4 +1,4 @@
-import { isPlaying } from '../../player/playback-state.ts'
+import { isPlaying } from '../../engine/player/playback-state.ts'
 import { editState } from '../edit-state.ts'
 import type { NumberedOptions } from '../prose/numbered-options.ts'
 import { answerFieldOf } from '../question/answer-field.ts'

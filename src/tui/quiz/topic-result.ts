@@ -7,7 +7,7 @@ import {
   type ScorableAnswer,
 } from '../../course/quiz/scores.ts'
 import { isStory } from '../../course/route/route.ts'
-import { lookup } from '../../kernel/lookup.ts'
+import { lookup } from '../../engine/kernel/lookup.ts'
 import { type Line, line } from '../line.ts'
 import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocksThatFit } from '../prose/line-blocks.ts'
 import { CERTAINTY_KEYS } from '../question/answer-input.ts'

@@ -1,5 +1,5 @@
 import type { OptionFeedback } from '../../course/questions/grade.ts'
-import { isPlaying } from '../../player/playback-state.ts'
+import { isPlaying } from '../../engine/player/playback-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { playPredictionRun } from './prediction-run.ts'

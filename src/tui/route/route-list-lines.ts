@@ -1,5 +1,5 @@
 import { type PageCount, sumPageCounts } from '../../course/learner/pages-read.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { alignLeftAndRight, type Line, line, lineWidth } from '../line.ts'
 import { type ListWindow, type Scrolling, windowOfList } from '../prose/list-window.ts'
 import { sanitizeLine } from '../sanitize.ts'

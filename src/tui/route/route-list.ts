@@ -22,8 +22,8 @@ import {
   type Route,
   type RouteStop,
 } from '../../course/route/route.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { isHardIncidentNumber } from '../../incidents/incident.ts'
-import { formatCount } from '../../kernel/plural.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 

@@ -1,6 +1,6 @@
 import { isQuizDone } from '../../course/learner/route-progress.ts'
 import { hasPagesAfterQuiz, isStory, type Route, type RouteStop } from '../../course/route/route.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'

@@ -1,4 +1,4 @@
-import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
+import type { SelectableMapItem } from '../../engine/lab/session/command-menu.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { stageTopOf } from '../screen/pager.ts'

@@ -1,4 +1,4 @@
-import { faultLetterOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
+import { faultLetterOf, scriptLetterOf } from '../../engine/lab/definition/screen-letter.ts'
 import { isHandsOnComputing, isUnderWay } from '../hands-on/playing.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Define, helpOfScreenWith, isAbovePanel, type ScreenHelp } from '../screen/definition.ts'

@@ -1,13 +1,13 @@
 import { baselineOfLab } from '../../course/play/page-baseline.ts'
-import type { Knob, Lab } from '../../lab/definition/lab.ts'
-import type { Goal } from '../../lab/definition/tasks.ts'
-import { isRepair } from '../../lab/faults/fault-table.ts'
-import type { RunInputs } from '../../lab/run/run-state.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
-import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
-import type { Scene } from '../../player/hands-on/plan.ts'
-import { SANDBOX_STEP_US } from '../../player/hands-on/rest.ts'
-import { setupEndUsOf } from '../../player/stage-run.ts'
+import type { Knob, Lab } from '../../engine/lab/definition/lab.ts'
+import type { Goal } from '../../engine/lab/definition/tasks.ts'
+import { isRepair } from '../../engine/lab/faults/fault-table.ts'
+import type { RunInputs } from '../../engine/lab/run/run-state.ts'
+import type { RunView } from '../../engine/lab/run/run-view.ts'
+import { timedKeyPressesIn } from '../../engine/lab/tasks/puzzle.ts'
+import type { Scene } from '../../engine/player/hands-on/plan.ts'
+import { SANDBOX_STEP_US } from '../../engine/player/hands-on/rest.ts'
+import { setupEndUsOf } from '../../engine/player/stage-run.ts'
 
 const OFFERED_KEYS = 5
 

@@ -5,9 +5,9 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { Miss } from '../../course/review/misses.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { ExerciseScenario } from '../../exercise/run/scenario.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
 
 export interface LessonRequest {
   /** Pass false to load the lesson only for the preview on the home screen. Default: true. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import type { PressedKey } from '../keymap.ts'
 import { joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'

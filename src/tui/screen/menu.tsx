@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
 import SelectInput from 'ink-select-input'
 import type { ReactNode } from 'react'
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { padEndToWidth, stringWidth } from '../width.ts'
 

@@ -5,7 +5,7 @@
 // non-space characters from there to the end of the text. `Reading` stores where the window ends, and `windowOf` fills
 // the window upwards from there. So a window that shrinks, as it does for a verdict, loses only lines already shown.
 
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { type Line, line, lineWidth, plainText } from '../line.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
 import type { Theme } from '../theme.ts'

@@ -3,8 +3,8 @@ import { countFinishedLessons, isSeenOnlyOnRoute, statusInCourse } from '../../c
 import { chaptersReadOn, countPagesOfLesson } from '../../course/learner/pages-read.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { unreadPagesOf, visitsOn } from '../../course/learner/route-progress.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import { sum } from '../../kernel/sum.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Theme } from '../theme.ts'
 

@@ -1,10 +1,10 @@
-import type { NodeId } from '../../kernel/ids.ts'
-import { formatCount } from '../../kernel/plural.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
-import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
-import { nodeLabelOf, withNodeLabels } from '../../lab/naming/node-labels.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
-import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import type { NodeId } from '../../engine/kernel/ids.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import { formatUsAsSeconds } from '../../engine/kernel/time.ts'
+import type { MessageRecord, TraceEvent } from '../../engine/kernel/trace.ts'
+import { nodeLabelOf, withNodeLabels } from '../../engine/lab/naming/node-labels.ts'
+import type { RunView } from '../../engine/lab/run/run-view.ts'
+import { isBackgroundTraffic } from '../../engine/lab/story/background-traffic.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
 /** Mermaid would read these characters as the end of a line, or as the start of a comment, HTML or a formula. */

@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { shareViewOf } from './share-view.ts'

@@ -1,4 +1,4 @@
-import { isWhatIfCode, parseRunCode } from '../../lab/session/run-code.ts'
+import { isWhatIfCode, parseRunCode } from '../../engine/lab/session/run-code.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'

@@ -1,5 +1,5 @@
-import { spellOutStruck } from '../../lab/panels/label.ts'
-import type { PanelPicture, Shape } from '../../lab/panels/picture.ts'
+import { spellOutStruck } from '../../engine/lab/panels/label.ts'
+import type { PanelPicture, Shape } from '../../engine/lab/panels/picture.ts'
 import { line, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Panel } from './panel.ts'

@@ -1,5 +1,5 @@
-import { formatCount } from '../../kernel/plural.ts'
-import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
+import { formatCount } from '../../engine/kernel/plural.ts'
+import type { SpaceTimeEvent } from '../../engine/lab/story/space-time-events.ts'
 import { Canvas } from '../canvas.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'

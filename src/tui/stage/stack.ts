@@ -1,4 +1,4 @@
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import { blankLine, type Line } from '../line.ts'
 import { PICTURE_LAYOUT } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'

@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type Viewport } from '../screen/layout.ts'
 import { hasLiveContent, isExtraSection, requestedSections } from './requested-sections.ts'

@@ -1,5 +1,5 @@
-import { formatUnchanged } from '../../lab/what-if/results.ts'
-import type { ListedResult } from '../../player/what-if-runs.ts'
+import { formatUnchanged } from '../../engine/lab/what-if/results.ts'
+import type { ListedResult } from '../../engine/player/what-if-runs.ts'
 import { fitToWidth, type Line, line, lineWidth } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
 import { describeHiddenEntries, windowOfList } from '../prose/list-window.ts'

@@ -4,8 +4,8 @@ import type { OpenedPage } from '../../course/play/opened-page.ts'
 import { drawsMessages } from '../../course/play/page-direction.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { pictureShowListOf } from '../../course/play/prediction-page.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
-import type { PageContents } from '../../lab/what-if/offers/offer.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
+import type { PageContents } from '../../engine/lab/what-if/offers/offer.ts'
 import type { WhatIfOrigin } from './what-if-state.ts'
 
 const asWords = (text: string): string =>

@@ -1,7 +1,7 @@
-import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
-import { type Change, formatChange } from '../../lab/language/change.ts'
-import { type Choice, changeOf, type Draft, type Row, rowsOf } from '../../lab/what-if/draft.ts'
-import type { Verb } from '../../player/what-if/subjects.ts'
+import type { WhatIfQuestion } from '../../engine/lab/definition/tasks.ts'
+import { type Change, formatChange } from '../../engine/lab/language/change.ts'
+import { type Choice, changeOf, type Draft, type Row, rowsOf } from '../../engine/lab/what-if/draft.ts'
+import type { Verb } from '../../engine/player/what-if/subjects.ts'
 
 const MAX_CHANGES = 3
 

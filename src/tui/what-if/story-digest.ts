@@ -1,6 +1,6 @@
-import { groupBy } from '../../kernel/group-by.ts'
-import type { StoryLine } from '../../lab/story/story.ts'
-import { eventsOfLine, repeatKeyOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
+import { groupBy } from '../../engine/kernel/group-by.ts'
+import type { StoryLine } from '../../engine/lab/story/story.ts'
+import { eventsOfLine, repeatKeyOf, sumUpRepeats } from '../../engine/lab/story/story-lines.ts'
 import { countStoryRows, type StoryView } from '../stage/story-rows.ts'
 
 const isResult = ({ kind }: StoryLine): boolean => kind === 'completion' || kind === 'finding'

@@ -1,22 +1,27 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { OpenedPage } from '../../course/play/opened-page.ts'
 import { ownBaselineOf } from '../../course/play/page-baseline.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
-import { SharedWork, type Sliced } from '../../kernel/sliced.ts'
-import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
-import { type Change, formatChange } from '../../lab/language/change.ts'
-import type { Baseline } from '../../lab/scene/baseline.ts'
-import { isSameStory } from '../../lab/what-if/answer.ts'
-import { type Choice, changeOf, choicesOf, type Draft } from '../../lab/what-if/draft.ts'
-import { draftOfChange, draftOfUnlistedChange } from '../../lab/what-if/find-draft.ts'
-import type { PageContents, Subject } from '../../lab/what-if/offers/offer.ts'
-import { type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
-import { formatWhatIfCode } from '../../lab/what-if/what-if-code.ts'
-import { isAtFinalMoment, playStageRun, replayStageRun, tickStageRun } from '../../player/playback.ts'
-import { isComputing, isPlaying } from '../../player/playback-state.ts'
-import type { StageRun } from '../../player/stage-run.ts'
-import { subjectsOnPage, VERBS, type Verb } from '../../player/what-if/subjects.ts'
-import { type ListedResult, type ReplayStaging, type StagedAnswer, WhatIfRuns } from '../../player/what-if-runs.ts'
+import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
+import { SharedWork, type Sliced } from '../../engine/kernel/sliced.ts'
+import type { WhatIfQuestion } from '../../engine/lab/definition/tasks.ts'
+import { type Change, formatChange } from '../../engine/lab/language/change.ts'
+import type { Baseline } from '../../engine/lab/scene/baseline.ts'
+import { isSameStory } from '../../engine/lab/what-if/answer.ts'
+import { type Choice, changeOf, choicesOf, type Draft } from '../../engine/lab/what-if/draft.ts'
+import { draftOfChange, draftOfUnlistedChange } from '../../engine/lab/what-if/find-draft.ts'
+import type { PageContents, Subject } from '../../engine/lab/what-if/offers/offer.ts'
+import { type Replay, replayBaseline } from '../../engine/lab/what-if/replay.ts'
+import { formatWhatIfCode } from '../../engine/lab/what-if/what-if-code.ts'
+import { isAtFinalMoment, playStageRun, replayStageRun, tickStageRun } from '../../engine/player/playback.ts'
+import { isComputing, isPlaying } from '../../engine/player/playback-state.ts'
+import type { StageRun } from '../../engine/player/stage-run.ts'
+import { subjectsOnPage, VERBS, type Verb } from '../../engine/player/what-if/subjects.ts'
+import {
+  type ListedResult,
+  type ReplayStaging,
+  type StagedAnswer,
+  WhatIfRuns,
+} from '../../engine/player/what-if-runs.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
   type AnswerPlace,

@@ -1,5 +1,5 @@
-import { formatChange } from '../../lab/language/change.ts'
-import { changeOf, describeDraft } from '../../lab/what-if/draft.ts'
+import { formatChange } from '../../engine/lab/language/change.ts'
+import { changeOf, describeDraft } from '../../engine/lab/what-if/draft.ts'
 import { blankLine, line } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import type { PagedText } from '../screen/pager.ts'

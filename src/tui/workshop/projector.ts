@@ -1,6 +1,6 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/questions/grade.ts'
-import { isPlaying, showsResult } from '../../player/playback-state.ts'
+import { isPlaying, showsResult } from '../../engine/player/playback-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'

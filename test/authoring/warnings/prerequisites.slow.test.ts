@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { unmetPrerequisiteWarnings } from '../../../src/authoring/warnings/unmet-prerequisites.ts'
-import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
-import { protocolsByName } from '../../../src/protocols/registry.ts'
+import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
+import { protocolsByName } from '../../../src/engine/protocols/registry.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { courseLabs } from '../../support/course-labs.ts'
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { listExampleDesigns } from '../../../src/briefs/own-design/example-designs.ts'
 import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
 import { type ReviewedDay, reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 
 interface Flaw {
   readonly cause: string

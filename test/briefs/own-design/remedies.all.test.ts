@@ -5,7 +5,7 @@ import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.t
 import { dayIdsOf, reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
 import { tellFindings } from '../../../src/briefs/own-design/tell-findings.ts'
 import { Baseline } from '../../../src/briefs/own-design/unspoken.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { judge, smallDesign } from '../../design/properties/small-design.ts'
 
 const reviewOf = own => {

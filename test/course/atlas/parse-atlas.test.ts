@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseAtlas } from '../../../src/course/atlas/parse-atlas.ts'
+import { createLabEvaluator } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { readContentFile } from '../../../src/files/read-content-file.ts'
-import { createLabEvaluator } from '../../../src/lab/tasks/lab-evaluator.ts'
 
 test.each([
   ['model', /(?<=^ {2}leavesOut: ).*/m],

@@ -3,9 +3,9 @@ import { caseErrors } from '../../../src/authoring/check-case.ts'
 import { evaluateArithmetic } from '../../../src/course/cases/arithmetic.ts'
 import { readCaseVariants } from '../../../src/course/cases/read-case.ts'
 import { solveCase } from '../../../src/course/cases/solve-case.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { parseYamlFile } from '../../../src/files/yaml-file.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
-import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 
 const LAB = `
 nodes: { alice: { role: client }, bank: { role: bank } }

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { FORMER_STATE_FIELD_NAMES, formerStateNames } from '../../../src/course/migrations/former-state-names.ts'
-import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { resolveStatePath } from '../../../src/lab/run/state-path.ts'
-import { runLab } from '../../../src/lab/runner/run-lab.ts'
-import { formatRunCode } from '../../../src/lab/session/run-code.ts'
-import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { parseScript } from '../../../src/engine/lab/language/script-text.ts'
+import { resolveStatePath } from '../../../src/engine/lab/run/state-path.ts'
+import { runLab } from '../../../src/engine/lab/runner/run-lab.ts'
+import { formatRunCode } from '../../../src/engine/lab/session/run-code.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { loadLabByNameOrPath } from '../../../src/loading/lab-by-name-or-path.ts'
 import { readLessonFiles } from '../../../src/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/loading/load-lesson.ts'
@@ -74,9 +74,9 @@ test('a current field name takes precedence over a former one, and unknown names
 })
 
 test.each(Object.entries(FORMER_STATE_FIELD_NAMES))('%s still declares its renamed fields', (folder, fields) => {
-  const source = readdirSync(join('src/protocols', folder), { recursive: true, encoding: 'utf8' })
+  const source = readdirSync(join('src/engine/protocols', folder), { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('.ts'))
-    .map(file => readFileSync(join('src/protocols', folder, file), 'utf8'))
+    .map(file => readFileSync(join('src/engine/protocols', folder, file), 'utf8'))
     .join('\n')
   const declared = new Set(source.match(/\b\w+(?=\??:)/g))
   expect(Object.keys(fields).filter(field => !declared.has(field))).toEqual([])

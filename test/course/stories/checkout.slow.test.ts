@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
-import { parseMeasureExpression } from '../../../src/lab/language/measure-expression.ts'
+import { parseMeasureExpression } from '../../../src/engine/lab/language/measure-expression.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../../tui/app/trial.ts'
 import { snippetsOf } from '../takeaways/takeaway.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { attackVerdictOf } from '../../../src/tui/hands-on/act.ts'
 import { exploreAttacks } from '../../../src/tui/page-check/explore-attacks.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { initialHandsOnState } from '../../../src/tui/hands-on/opening.ts'
 import { choicesOf, press, startWalk, take } from '../../../src/tui/hands-on/walk.ts'
 import { whyHandsOnIsClosed } from '../../../src/tui/lesson/fault-keys.ts'

@@ -6,8 +6,8 @@ import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { type Design, designSchema } from '../../../src/design/reading/schema.ts'
 import { designErrorsOf, throwFirst } from '../../../src/design/reading/validate-design.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
-import { protocolsByName } from '../../../src/protocols/registry.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
+import { protocolsByName } from '../../../src/engine/protocols/registry.ts'
 
 const CHARGE = { call: 'charge', at: 'bank', key: true }
 const SAVE = { save: 'order', at: 'db' }

@@ -6,7 +6,7 @@ import { designSchema } from '../../../src/design/reading/schema.ts'
 import { dayErrorsOf, promiseErrorsOf } from '../../../src/design/reading/validate-demands.ts'
 import { designErrorsOf, throwFirst } from '../../../src/design/reading/validate-design.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 
 const ADD = { add: 'cart', at: 'db' }
 const TAKE = { take: 'item', at: 'db', stock: 5 }

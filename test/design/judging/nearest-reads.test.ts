@@ -3,7 +3,7 @@ import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.t
 import { reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 
 /** db1 and db3 are in London, and db2 is in Sydney. */
 const wiki = ({ replication = 'asynchronous', at = 'db', place = 'sydney' }) =>

@@ -7,7 +7,7 @@ import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { designSchema } from '../../../src/design/reading/schema.ts'
 import { dayErrorsOf } from '../../../src/design/reading/validate-demands.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { causesOn, smallDesign } from '../properties/small-design.ts'
 
 const shop = (queue = {}, worker = {}) =>

@@ -4,7 +4,7 @@ import { caveatsOf } from '../../../src/briefs/own-design/summarise-review.ts'
 import { describeFate } from '../../../src/cli/commands/design/review.ts'
 import { describeRule } from '../../../src/design/explaining/describe-rule.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { causesOn, judge, smallDesign } from '../properties/small-design.ts'
 
 const reviewOf = (steps: string, rule: string) => {

@@ -4,7 +4,7 @@ import { plannedSystemOf } from '../../../src/design/pictures/planned-system.ts'
 import { runningSystemOf } from '../../../src/design/pictures/running-system.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { driveBrief } from '../../briefs/brief-driver.ts'
 import { DIRECT, design, lastRound, QUEUED } from '../../briefs/tickets.ts'
 

@@ -2,7 +2,7 @@
 // may look at which fault was injected.
 import type { DiagnosedHarm } from '../../../src/design/explaining/diagnosis.ts'
 import type { Mechanism } from '../../../src/design/explaining/mechanisms.ts'
-import { NOTE_TEXTS } from '../../../src/kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../src/engine/kernel/trace-texts.ts'
 
 export const meetsPrecondition = (run, harm: DiagnosedHarm): boolean => {
   const { plan, scenario, statusChanges } = run

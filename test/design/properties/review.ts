@@ -9,7 +9,7 @@ import { judgeRun } from '../../../src/design/judging/judge-run.ts'
 import { shareOf } from '../../../src/design/judging/shares.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 
 export const open = file => parseOwnDesign({ file: 'design.json', text: JSON.stringify(file) })
 

@@ -1,7 +1,7 @@
 import { readExercise } from '../../../src/course/exercises/read-exercise.ts'
+import { createInMemoryMemoizer } from '../../../src/engine/kernel/memoize.ts'
 import { Realm } from '../../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'
-import { createInMemoryMemoizer } from '../../../src/kernel/memoize.ts'
 
 export const STAGES = ['raft-election', 'raft-log', 'raft-crash', 'raft-kv', 'raft-five']
 

@@ -1,5 +1,6 @@
 // The pager does not name the cause. These tests compare the incidents that learners really get with one another.
 import { expect, it } from 'vitest'
+import { groupBy } from '../../../src/engine/kernel/group-by.ts'
 import { describePagerAlert } from '../../../src/incidents/evidence.ts'
 import { idOfAction } from '../../../src/incidents/hard/actions.ts'
 import { hasHarmStopped } from '../../../src/incidents/hard/harm.ts'
@@ -7,7 +8,6 @@ import { possibleActionsOf } from '../../../src/incidents/hard/repairs.ts'
 import { withoutMonitoring } from '../../../src/incidents/hard/simulation.ts'
 import { describeHarm } from '../../../src/incidents/hard/views.ts'
 import { startIncidentSimulation } from '../../../src/incidents/incident-simulation.ts'
-import { groupBy } from '../../../src/kernel/group-by.ts'
 import { afterActions, afterAdvice, alertOf, laterIncidents, NUMBERED } from './hard-incident-runs.ts'
 
 const LATER = laterIncidents(4)

@@ -9,9 +9,9 @@ import { progressOfJournal } from '../../../src/course/migrations/progress/conve
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import type { Route, RoutePageRef } from '../../../src/course/route/route.ts'
 import { searchOf } from '../../../src/course/search/course-search.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
-import { parseRunCode } from '../../../src/lab/session/run-code.ts'
-import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
+import { parseRunCode } from '../../../src/engine/lab/session/run-code.ts'
+import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { DEFAULT_USER_SETTINGS } from '../../../src/progress/settings.ts'
 import type { AppMessage } from '../../../src/tui/app/app-message.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { costOf, hasEffect, knownDesignsOf, offeredDecisions, pricesOf } from '../../../src/briefs/brief.ts'
 import { describeUntested } from '../../../src/design/explaining/facts.ts'
-import { sum } from '../../../src/kernel/sum.ts'
+import { sum } from '../../../src/engine/kernel/sum.ts'
 import { boardSystemOf } from '../../../src/tui/design/board/board-parts.ts'
 import { stateAtRound } from '../../../src/tui/design/design-state.ts'
 import { systemPanel } from '../../../src/tui/diagram/system/system-panel.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { chosenValue, labelOfValue, offeredDecisions } from '../../../src/briefs/brief.ts'
-import { sampleUniform } from '../../../src/sim/random.ts'
+import { sampleUniform } from '../../../src/engine/sim/random.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { prepareBoard } from '../../../src/tui/design/board/board.ts'
 import { stateAtRound } from '../../../src/tui/design/design-state.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { completeChoices, formatChoices } from '../../../src/briefs/brief.ts'
 import { findFix } from '../../../src/briefs/find-fix.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { listedSubjectsOf } from '../../../src/tui/design/board/subject-list.ts'
 import { focusedRowOf } from '../../../src/tui/design/design-state.ts'
 import { createTheme } from '../../../src/tui/theme.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatCommand } from '../../../src/lab/language/command-text.ts'
+import { formatCommand } from '../../../src/engine/lab/language/command-text.ts'
 import { openToy } from '../lesson/toy-lesson.ts'
 
 const LAB = `

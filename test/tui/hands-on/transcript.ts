@@ -8,7 +8,7 @@
 //
 // The page has played, its prediction is answered, or its puzzle is solved. All other lines are written by the test.
 
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { isScreenPlaying } from '../../../src/tui/app/current-screen.ts'
 import { applyHandsOnTransition } from '../../../src/tui/app/hands-on-transitions.ts'
 import { pushScreen } from '../../../src/tui/app/model.ts'

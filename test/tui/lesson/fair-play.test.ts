@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { goalErrors } from '../../../src/lab/tasks/goal.ts'
-import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { goalErrors } from '../../../src/engine/lab/tasks/goal.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { readLessonFiles } from '../../../src/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/loading/load-lesson.ts'
 import { tipOf } from '../../../src/tui/lesson/tips.ts'

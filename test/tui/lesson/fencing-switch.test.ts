@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { runLab } from '../../../src/lab/runner/run-lab.ts'
+import { runLab } from '../../../src/engine/lab/runner/run-lab.ts'
 import { resolveRunCode } from '../../../src/loading/resolve-run-code.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { lessonsAndChapters } from '../../../src/course/catalogue/course.ts'
-import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { createTheme } from '../../../src/tui/theme.ts'

@@ -1,4 +1,4 @@
-import { stageRunWithSession } from '../../../src/player/stage-run.ts'
+import { stageRunWithSession } from '../../../src/engine/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { storyViewOf } from '../../../src/tui/stage/stage.ts'
 import { storyRows } from '../../../src/tui/stage/story-rows.ts'

@@ -1,4 +1,4 @@
-import { isPlaying } from '../../../src/player/playback-state.ts'
+import { isPlaying } from '../../../src/engine/player/playback-state.ts'
 import { triesTableOf } from '../../../src/tui/lesson/page-run.ts'
 import { drawTries } from '../../../src/tui/lesson/tries.ts'
 import { plainText } from '../../../src/tui/line.ts'

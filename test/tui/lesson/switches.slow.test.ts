@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
-import { isAwaitingReply } from '../../../src/kernel/operation.ts'
-import { isComputing, isPlaying } from '../../../src/player/playback-state.ts'
+import { isAwaitingReply } from '../../../src/engine/kernel/operation.ts'
+import { isComputing, isPlaying } from '../../../src/engine/player/playback-state.ts'
 import { isScreenComputing } from '../../../src/tui/app/current-screen.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { onEnterKeyInLesson } from '../../../src/tui/lesson/lesson-keys.ts'

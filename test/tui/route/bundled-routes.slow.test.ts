@@ -9,7 +9,7 @@ import {
   pageIndexInRoute,
   pagesOfRoute,
 } from '../../../src/course/route/route.ts'
-import { screenLetterOf } from '../../../src/lab/definition/screen-letter.ts'
+import { screenLetterOf } from '../../../src/engine/lab/definition/screen-letter.ts'
 import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sampled } from '../../support/course-sample.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
-import { isPlaying } from '../../../src/player/playback-state.ts'
+import { isPlaying } from '../../../src/engine/player/playback-state.ts'
 import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { sampled } from '../../support/course-sample.ts'

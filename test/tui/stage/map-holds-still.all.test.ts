@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
-import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/player/stage-run.ts'
+import { parseKnobsAndScript } from '../../../src/engine/lab/language/script-text.ts'
+import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/engine/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { sequenceDiagramViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawMapWithPositions } from '../../../src/tui/stage/map/map.ts'

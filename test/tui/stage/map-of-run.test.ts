@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
-import { resolveLab } from '../../../src/lab/resolve/resolve-lab.ts'
-import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/player/stage-run.ts'
+import { parseKnobsAndScript } from '../../../src/engine/lab/language/script-text.ts'
+import { resolveLab } from '../../../src/engine/lab/resolve/resolve-lab.ts'
+import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/engine/player/stage-run.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map/map-of-run.ts'
-import { raftDefinition, raftLab, registry } from '../../lab/mini-labs.ts'
+import { raftDefinition, raftLab, registry } from '../../engine/lab/mini-labs.ts'
 
 /** What the map says under Alice. */
 const underAlice = (running: StageRun): string | undefined =>

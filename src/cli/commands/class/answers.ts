@@ -10,8 +10,8 @@ import { type GradableQuestion, toGradableQuestions } from '../../../course/play
 import { predictionQuestionId } from '../../../course/questions/prediction-question-id.ts'
 import { RETRY_QUIZ_ID, REVIEW_QUIZ_ID } from '../../../course/quiz/scores.ts'
 import { variantAnswered } from '../../../course/review/question-history.ts'
-import { runToCompletion } from '../../../kernel/sliced.ts'
-import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
+import { runToCompletion } from '../../../engine/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 
 type QuestionKey = string & { readonly isQuestionKey: true }
 

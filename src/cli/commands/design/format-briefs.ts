@@ -1,7 +1,7 @@
 import { challengeOf, isOpen } from '../../../briefs/brief.ts'
 import type { Brief } from '../../../briefs/brief-schema.ts'
 import { listExampleDesigns } from '../../../briefs/own-design/example-designs.ts'
-import { formatCount } from '../../../kernel/plural.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatJson } from '../../format-json.ts'
 import { formatTable } from '../../format-table.ts'

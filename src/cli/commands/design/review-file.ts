@@ -21,7 +21,7 @@ import { explainDay, explainExample } from '../../../design/explaining/explain-d
 import { type Needs, needsOf } from '../../../design/judging/needs.ts'
 import type { DataPromise } from '../../../design/reading/demands.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
-import type { Sliced } from '../../../kernel/sliced.ts'
+import type { Sliced } from '../../../engine/kernel/sliced.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { pathArgument } from '../../command-lines.ts'
 import { type CommandContext, requireTerminal } from '../../context.ts'

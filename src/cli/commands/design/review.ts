@@ -8,7 +8,7 @@ import { formatBound } from '../../../design/explaining/describe-long-faults.ts'
 import { AFTER_FAULT_MS, BEFORE_FAULT_MS } from '../../../design/faults/derived-days.ts'
 import { SEEDS } from '../../../design/judge-design.ts'
 import type { DataPromise } from '../../../design/reading/demands.ts'
-import { formatDuration } from '../../../kernel/time.ts'
+import { formatDuration } from '../../../engine/kernel/time.ts'
 import { pathArgument } from '../../command-lines.ts'
 
 export interface Review {

@@ -1,4 +1,3 @@
-import { allDetectors } from '../../../check/findings/detectors.ts'
 import { findOutages } from '../../../course/catalogue/find-outages.ts'
 import { findTeachingPage, type PageWithLesson } from '../../../course/catalogue/teaching-page.ts'
 import { isLooseTextMatch } from '../../../course/glossary/find-entries.ts'
@@ -6,6 +5,7 @@ import type { GlossaryEntry } from '../../../course/glossary/glossary.ts'
 import { textWithStops } from '../../../course/lesson/page-text.ts'
 import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
 import { nameOfPage } from '../../../course/play/prediction-page.ts'
+import { allDetectors } from '../../../engine/check/findings/detectors.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 
 /** `lesson` and `page` are ids, and `command` opens the page. */

@@ -1,7 +1,7 @@
 import { coursePartsToCheck } from '../../../authoring/check-course.ts'
 import type { CoursePart } from '../../../authoring/course-part.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
-import { createLabEvaluator, type LabEvaluator } from '../../../lab/tasks/lab-evaluator.ts'
+import { createLabEvaluator, type LabEvaluator } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
 import { findPageProblems, findPageWarnings } from '../../../tui/page-check/page-problems.ts'
 

@@ -2,7 +2,7 @@ import { tracksAndChapterGroups } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { excerptForRouteStop, findRoute, type RouteStop } from '../../../course/route/route.ts'
-import { groupBy } from '../../../kernel/group-by.ts'
+import { groupBy } from '../../../engine/kernel/group-by.ts'
 
 interface NotesPart {
   readonly title: string

@@ -1,5 +1,5 @@
 import type { InlineText, ProseBlock } from '../../../course/lesson/prose.ts'
-import { assertNever } from '../../../kernel/assert-never.ts'
+import { assertNever } from '../../../engine/kernel/assert-never.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 
 /** Characters that could start markup, HTML, a formula or an autolink. */

@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../../course/lesson/page.ts'
-import type { StageRun } from '../../../player/stage-run.ts'
+import type { StageRun } from '../../../engine/player/stage-run.ts'
 import { type Line, plainText } from '../../../tui/line.ts'
 import { PICTURE_LAYOUT } from '../../../tui/screen/layout.ts'
 import { storyForShowList } from '../../../tui/stage/logs.ts'

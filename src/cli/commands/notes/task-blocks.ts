@@ -1,7 +1,7 @@
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import type { GradableQuestion } from '../../../course/play/gradable-question.ts'
 import type { TaskOf } from '../../../course/play/task.ts'
-import type { Goal } from '../../../lab/definition/tasks.ts'
+import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 import { optionOrderOf } from '../../../tui/question/quiz-state.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 

@@ -15,9 +15,9 @@ import { latestQuizScore } from '../../../course/quiz/latest-quiz.ts'
 import { pseudoLessonIdForGeneratedKind, quizTopicOfRoute } from '../../../course/quiz/quiz-topic.ts'
 import { type DatedAnswer, isPrediction, questionHistories } from '../../../course/review/question-history.ts'
 import { positionOnRoute, type Route } from '../../../course/route/route.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import { INCIDENT_COUNT, isIncidentDate, isIncidentNumber } from '../../../incidents/incident.ts'
 import { parseIncidentShareText, summariseIncidentResult } from '../../../incidents/share-text.ts'
-import { sum } from '../../../kernel/sum.ts'
 
 interface AchievementSource {
   readonly course: CourseIndex

@@ -1,5 +1,5 @@
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
-import { formatCount } from '../../../kernel/plural.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
 import type { NextStep } from '../../../tui/home/next-step.ts'
 import { plainText } from '../../../tui/line.ts'
 import { drawGrid, layOutGrid } from '../../../tui/progress/idea-grid.ts'

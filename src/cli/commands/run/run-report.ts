@@ -1,8 +1,8 @@
-import { hasMachine } from '../../../lab/definition/tasks.ts'
-import type { RunView } from '../../../lab/run/run-view.ts'
-import { runLab } from '../../../lab/runner/run-lab.ts'
-import { formatRunCode } from '../../../lab/session/run-code.ts'
-import { passesEveryCase } from '../../../lab/tasks/trial.ts'
+import { hasMachine } from '../../../engine/lab/definition/tasks.ts'
+import type { RunView } from '../../../engine/lab/run/run-view.ts'
+import { runLab } from '../../../engine/lab/runner/run-lab.ts'
+import { formatRunCode } from '../../../engine/lab/session/run-code.ts'
+import { passesEveryCase } from '../../../engine/lab/tasks/trial.ts'
 import type { ResolvedRunArguments } from '../../resolve-run.ts'
 
 /** After this many steps a checker answers "unknown". That is more than in the UI, which has to stay responsive. */

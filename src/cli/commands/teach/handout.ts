@@ -2,8 +2,8 @@ import { mainPathWithoutPuzzle, recapOfShownPages } from '../../../course/lesson
 import { headingOf } from '../../../course/lesson/heading.ts'
 import { type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { isToRememberPage } from '../../../course/lesson/to-remember-page.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
-import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
 import {
   incidentNumbersOnPagesOf,
   type LessonOrPuzzleActivity,

@@ -1,7 +1,7 @@
 import { isQuickPage } from '../../../course/lesson/core-pages.ts'
 import { numberedPages } from '../../../course/lesson/counted-pages.ts'
-import { joinWithAnd } from '../../../kernel/join-words.ts'
-import { formatCount } from '../../../kernel/plural.ts'
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
 import { totalMinutes } from '../../../workshop/activities.ts'
 import { MIN_MINUTES_FOR_CASES } from '../../../workshop/plan.ts'
 import {

@@ -1,5 +1,5 @@
+import type { LabEvaluator } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../../../files/yaml-file.ts'
-import type { LabEvaluator } from '../../../lab/tasks/lab-evaluator.ts'
 import { assembleLesson, type LessonParts } from '../../lesson/assemble-lesson.ts'
 import { type FrontMatter, splitFrontMatter, validateIdMatchesFolder } from '../../lesson/front-matter.ts'
 import { interpolateClaims } from '../../lesson/interpolate-claims.ts'

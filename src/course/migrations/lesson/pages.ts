@@ -1,5 +1,5 @@
+import { sum } from '../../../engine/kernel/sum.ts'
 import { ContentError } from '../../../files/content-error.ts'
-import { sum } from '../../../kernel/sum.ts'
 import { withoutFencedCode } from '../../lesson/code-fences.ts'
 import { parseMarkdown } from '../../lesson/markdown.ts'
 import type { Page, PageTask, ShowEntry } from '../../lesson/page.ts'

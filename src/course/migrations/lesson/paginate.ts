@@ -1,4 +1,4 @@
-import { sum } from '../../../kernel/sum.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { lookup } from '../../../kernel/lookup.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
 import type { CourseIndex } from '../../catalogue/course.ts'
 import type { Course } from '../../catalogue/course-content.ts'
 import { EVENT_VERSIONS, type JournalRecord, type ProgressEvent } from '../../events/progress-event.ts'

@@ -1,6 +1,6 @@
 /** Pages may have been added or moved since a place was saved, and nobody should resume behind one that they missed. */
 
-import { lookup } from '../../../kernel/lookup.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
 import { lessonProgress, type Progress } from '../../learner/progress.ts'
 import { firstUnreadPage } from '../../learner/route-progress.ts'
 import { pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../route/route.ts'

@@ -1,8 +1,8 @@
 /** What a learner achieved on the editions of a route, by the rules of 1.9.0. */
 
-import { groupBy } from '../../../kernel/group-by.ts'
-import { lookup } from '../../../kernel/lookup.ts'
-import { memoizeLast, memoizeWeakly } from '../../../kernel/memoize-last.ts'
+import { groupBy } from '../../../engine/kernel/group-by.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
+import { memoizeLast, memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
 import type { ProgressEvent } from '../../events/progress-event.ts'
 import { type AnswerEvent, passesOf } from '../../learner/answer-history.ts'
 import type { RouteFinish } from '../../learner/route-places.ts'

@@ -1,6 +1,6 @@
 import { formatWithOptions, inspect, types } from 'node:util'
 import type { Data, Machine, World } from '../../../../lessons/exercises/netsplit.d.ts'
-import type { SeededRandom } from '../../../sim/seeded-random.ts'
+import type { SeededRandom } from '../../../engine/sim/seeded-random.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'

@@ -1,5 +1,5 @@
-import type { NodeEvent, Outbox } from '../../../kernel/protocol.ts'
-import { SeededRandom } from '../../../sim/seeded-random.ts'
+import type { NodeEvent, Outbox } from '../../../engine/kernel/protocol.ts'
+import { SeededRandom } from '../../../engine/sim/seeded-random.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
 import { bootPythonMachine } from '../../python/python-machine.ts'
 import { PythonSolution } from '../../python/python-solution.ts'

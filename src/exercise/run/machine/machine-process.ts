@@ -1,5 +1,5 @@
 import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
-import type { Outbox } from '../../../kernel/protocol.ts'
+import type { Outbox } from '../../../engine/kernel/protocol.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
 import type { Realm } from '../../code/realm.ts'

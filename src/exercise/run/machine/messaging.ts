@@ -1,6 +1,6 @@
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
 import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
-import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
+import { formatSuggestion, isLikelyTypo } from '../../../engine/kernel/suggestion.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { ExerciseNetwork } from '../network.ts'

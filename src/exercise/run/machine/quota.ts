@@ -1,4 +1,4 @@
-import { formatWithCommas } from '../../../kernel/format-number.ts'
+import { formatWithCommas } from '../../../engine/kernel/format-number.ts'
 import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 

@@ -1,4 +1,4 @@
-import { formatWithCommas } from '../../../kernel/format-number.ts'
+import { formatWithCommas } from '../../../engine/kernel/format-number.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'

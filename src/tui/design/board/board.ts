@@ -1,5 +1,5 @@
 import { type Challenge, formatChoices, isOpen } from '../../../briefs/brief.ts'
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
+import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
 import type { ScreenContext } from '../../screen/context.ts'
 import { onDesignKey } from '../design-keys.ts'
 import type { DesignState } from '../design-state.ts'

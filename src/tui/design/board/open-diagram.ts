@@ -2,7 +2,7 @@
 // terminal has no room for all names. So it shows what comes before the jobs, or the selected job.
 import { carrierOf, jobsAround, type Plan, type Step } from '../../../design/reading/plan.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
-import type { SystemShape } from '../../../lab/panels/shapes/system.ts'
+import type { SystemShape } from '../../../engine/lab/panels/shapes/system.ts'
 import { hasWholeNames, systemPanel } from '../../diagram/system/system-panel.ts'
 import { type Line, line } from '../../line.ts'
 import type { ScreenContext } from '../../screen/context.ts'

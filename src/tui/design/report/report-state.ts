@@ -5,7 +5,7 @@ import { causesOf, type DayPictures, picturesOf } from '../../../design/pictures
 import type { Demands } from '../../../design/reading/demands.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import type { Design } from '../../../design/reading/schema.ts'
-import { SharedWork } from '../../../kernel/sliced.ts'
+import { SharedWork } from '../../../engine/kernel/sliced.ts'
 import { endMsOf } from '../../diagram/chart/readings.ts'
 import { editState } from '../../edit-state.ts'
 

@@ -1,4 +1,4 @@
-import type { TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
+import type { TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, line, plainText, truncateLine } from '../../line.ts'
 import { FreeSpace, oneRowBox, type Point } from '../../stage/map/free-space.ts'

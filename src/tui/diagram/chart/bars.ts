@@ -1,5 +1,5 @@
-import { mean } from '../../../kernel/sum.ts'
-import type { TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
+import { mean } from '../../../engine/kernel/sum.ts'
+import type { TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 import { verticalBarGlyphs } from '../../glyphs.ts'
 import type { TextSpan } from '../../line.ts'
 import type { Theme, Tone } from '../../theme.ts'

@@ -1,7 +1,7 @@
-import { sum } from '../../../kernel/sum.ts'
-import { formatTrimmedSeconds } from '../../../kernel/time.ts'
-import { formatQuantity } from '../../../lab/panels/format-quantity.ts'
-import { OUTCOMES, type Outcome, type TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import { formatTrimmedSeconds } from '../../../engine/kernel/time.ts'
+import { formatQuantity } from '../../../engine/lab/panels/format-quantity.ts'
+import { OUTCOMES, type Outcome, type TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 
 /** The layers of one bar from the bottom: a rate for each outcome, or the one value. Null is a gap. */
 export type Reading = readonly number[] | null

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../kernel/plural.ts'
-import type { SparklinesShape } from '../../../lab/panels/shapes/time-chart.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import type { SparklinesShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 import { clipLine, type Line, line, lineWidth } from '../../line.ts'
 import type { Panel } from '../../stage/panel.ts'
 import type { Theme } from '../../theme.ts'

@@ -1,4 +1,4 @@
-import { OUTCOMES, type TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
+import { OUTCOMES, type TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 import { Canvas } from '../../canvas.ts'
 import { verticalBarGlyphs } from '../../glyphs.ts'
 import { alignLeftAndRight, type Line, line, lineWidth, type TextSpan } from '../../line.ts'

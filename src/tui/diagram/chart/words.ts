@@ -1,6 +1,6 @@
-import { joinWithAnd } from '../../../kernel/join-words.ts'
-import { mean } from '../../../kernel/sum.ts'
-import { OUTCOMES, type TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { mean } from '../../../engine/kernel/sum.ts'
+import { OUTCOMES, type TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
 import {
   cursorIntervalOf,
   endMsOf,

@@ -1,4 +1,4 @@
-import type { SequenceArrow, SequenceMark, SequenceRow } from '../../../lab/panels/shapes/sequence.ts'
+import type { SequenceArrow, SequenceMark, SequenceRow } from '../../../engine/lab/panels/shapes/sequence.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, line, lineWidth } from '../../line.ts'
 import type { Style, Theme, Tone } from '../../theme.ts'

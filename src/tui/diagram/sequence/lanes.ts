@@ -1,5 +1,5 @@
-import { sum } from '../../../kernel/sum.ts'
-import type { SequenceLink, SequenceRow, SequenceShape } from '../../../lab/panels/shapes/sequence.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { SequenceLink, SequenceRow, SequenceShape } from '../../../engine/lab/panels/shapes/sequence.ts'
 import { stringWidth } from '../../width.ts'
 import { shortenNames } from '../shorten-names.ts'
 

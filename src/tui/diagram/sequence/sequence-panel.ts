@@ -1,5 +1,5 @@
-import { CATEGORICAL_COLOURS } from '../../../lab/definition/panels/vocabulary.ts'
-import type { SequenceShape } from '../../../lab/panels/shapes/sequence.ts'
+import { CATEGORICAL_COLOURS } from '../../../engine/lab/definition/panels/vocabulary.ts'
+import type { SequenceShape } from '../../../engine/lab/panels/shapes/sequence.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, line, lineWidth, truncateLine } from '../../line.ts'
 import type { Panel } from '../../stage/panel.ts'

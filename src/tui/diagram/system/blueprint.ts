@@ -1,5 +1,5 @@
-import { sum } from '../../../kernel/sum.ts'
-import type { SystemPlace } from '../../../lab/panels/shapes/system.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { SystemPlace } from '../../../engine/lab/panels/shapes/system.ts'
 import { stringWidth } from '../../width.ts'
 import type { BoxSize, PlacedBox } from './box.ts'
 import type { Detail } from './detail.ts'

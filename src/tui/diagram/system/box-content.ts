@@ -1,5 +1,5 @@
-import { groupBy } from '../../../kernel/group-by.ts'
-import type { SystemMachine, SystemPart } from '../../../lab/panels/shapes/system.ts'
+import { groupBy } from '../../../engine/kernel/group-by.ts'
+import type { SystemMachine, SystemPart } from '../../../engine/lab/panels/shapes/system.ts'
 import { type Line, line, lineWidth, plainText } from '../../line.ts'
 import { stringWidth } from '../../width.ts'
 import { longestWordWidth, wrapToWidth } from '../../wrap-text.ts'

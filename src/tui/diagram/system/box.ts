@@ -1,4 +1,4 @@
-import type { SystemPart } from '../../../lab/panels/shapes/system.ts'
+import type { SystemPart } from '../../../engine/lab/panels/shapes/system.ts'
 import type { Canvas } from '../../canvas.ts'
 import { type Line, line, lineWidth } from '../../line.ts'
 import { drawBorder } from '../../stage/border.ts'

@@ -1,4 +1,4 @@
-import type { SystemPlace, SystemShape } from '../../../lab/panels/shapes/system.ts'
+import type { SystemPlace, SystemShape } from '../../../engine/lab/panels/shapes/system.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

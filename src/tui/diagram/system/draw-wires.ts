@@ -1,5 +1,5 @@
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
-import type { SystemWire } from '../../../lab/panels/shapes/system.ts'
+import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
+import type { SystemWire } from '../../../engine/lab/panels/shapes/system.ts'
 import type { Canvas } from '../../canvas.ts'
 import { directionBit, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from '../../stage/directions.ts'
 import type { Point } from '../../stage/map/free-space.ts'

@@ -1,4 +1,4 @@
-import { sum } from '../../../kernel/sum.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import type { Point } from '../../stage/map/free-space.ts'
 import { type Blueprint, columnWidthsOf, type Routing, tracksWidthOf } from './blueprint.ts'
 import type { PlacedBox } from './box.ts'

@@ -1,5 +1,5 @@
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
-import type { SystemMachine, SystemShape } from '../../../lab/panels/shapes/system.ts'
+import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
+import type { SystemMachine, SystemShape } from '../../../engine/lab/panels/shapes/system.ts'
 import { type Line, line, lineWidth, plainText } from '../../line.ts'
 import { HORIZONTAL_MASK } from '../../stage/directions.ts'
 import { boxesOverlap, type CellBox, expandBox, oneRowBox } from '../../stage/map/free-space.ts'

@@ -1,6 +1,6 @@
 // A wire leaves a box in its first band. So a trouble that only the callers in a later band have gets a short wire of
 // its own there, and the main wire stays healthy.
-import type { SystemShape, SystemWire } from '../../../lab/panels/shapes/system.ts'
+import type { SystemShape, SystemWire } from '../../../engine/lab/panels/shapes/system.ts'
 import { boxesOverlap, type CellBox, oneRowBox } from '../../stage/map/free-space.ts'
 import { stringWidth } from '../../width.ts'
 import type { BestLayout } from './best-layout.ts'

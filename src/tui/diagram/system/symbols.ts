@@ -1,4 +1,4 @@
-import type { SystemMachine, SystemPart, SystemWire, WireKind } from '../../../lab/panels/shapes/system.ts'
+import type { SystemMachine, SystemPart, SystemWire, WireKind } from '../../../engine/lab/panels/shapes/system.ts'
 import type { TextSpan } from '../../line.ts'
 import { DASHED_LINE_GLYPHS, SOLID_LINE_GLYPHS } from '../../stage/directions.ts'
 import type { Tone } from '../../theme.ts'

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../kernel/plural.ts'
-import type { SystemShape } from '../../../lab/panels/shapes/system.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import type { SystemShape } from '../../../engine/lab/panels/shapes/system.ts'
 import { type Line, line, lineWidth, truncateLine } from '../../line.ts'
 import type { Size } from '../../size.ts'
 import { boxesOverlap, oneRowBox } from '../../stage/map/free-space.ts'

@@ -1,7 +1,13 @@
-import { groupBy } from '../../../kernel/group-by.ts'
-import { joinWithAnd } from '../../../kernel/join-words.ts'
-import { formatCount } from '../../../kernel/plural.ts'
-import type { PartKind, SystemPart, SystemShape, SystemWire, WireKind } from '../../../lab/panels/shapes/system.ts'
+import { groupBy } from '../../../engine/kernel/group-by.ts'
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import type {
+  PartKind,
+  SystemPart,
+  SystemShape,
+  SystemWire,
+  WireKind,
+} from '../../../engine/lab/panels/shapes/system.ts'
 import { percentOf } from './box-content.ts'
 import { PART_MARKS, troubleInWords } from './symbols.ts'
 

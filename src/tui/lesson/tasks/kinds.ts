@@ -1,5 +1,5 @@
 import type { OpenedPage } from '../../../course/play/opened-page.ts'
-import type { Goal } from '../../../lab/definition/tasks.ts'
+import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 import type { QuizState } from '../../question/quiz-state.ts'
 import type { PageState } from '../page-state.ts'
 import { type AnswerTask, answerKind } from './answer.ts'

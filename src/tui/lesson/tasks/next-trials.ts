@@ -1,6 +1,6 @@
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
-import { runToCompletion, SharedWork } from '../../../kernel/sliced.ts'
-import { openSituationOf, type Trial, trialAfterChoiceInSlices } from '../../../lab/tasks/trial.ts'
+import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
+import { runToCompletion, SharedWork } from '../../../engine/kernel/sliced.ts'
+import { openSituationOf, type Trial, trialAfterChoiceInSlices } from '../../../engine/lab/tasks/trial.ts'
 
 // A choice that ends one case has to play all the others. The page does that while the learner reads the choices.
 

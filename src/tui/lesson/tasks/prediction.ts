@@ -8,13 +8,19 @@ import {
 } from '../../../course/play/prediction-page.ts'
 import { createPredictionRun, rightOptionIndexOf } from '../../../course/play/prediction-run.ts'
 import type { TaskOf } from '../../../course/play/task.ts'
-import { runToCompletion } from '../../../kernel/sliced.ts'
-import type { Lab } from '../../../lab/definition/lab.ts'
-import type { PredictionQuestion } from '../../../lab/definition/tasks.ts'
-import type { Direction } from '../../../player/direction.ts'
-import { currentForecastOf, isAtFinalMoment, playStageRun, showResult, tickStageRun } from '../../../player/playback.ts'
-import { type StageRun, stageRunWithSession, withDirection } from '../../../player/stage-run.ts'
-import { namedMomentOf } from '../../../player/stops.ts'
+import { runToCompletion } from '../../../engine/kernel/sliced.ts'
+import type { Lab } from '../../../engine/lab/definition/lab.ts'
+import type { PredictionQuestion } from '../../../engine/lab/definition/tasks.ts'
+import type { Direction } from '../../../engine/player/direction.ts'
+import {
+  currentForecastOf,
+  isAtFinalMoment,
+  playStageRun,
+  showResult,
+  tickStageRun,
+} from '../../../engine/player/playback.ts'
+import { type StageRun, stageRunWithSession, withDirection } from '../../../engine/player/stage-run.ts'
+import { namedMomentOf } from '../../../engine/player/stops.ts'
 import type { KeyAction } from '../../keymap.ts'
 import { digitsUpTo } from '../../prose/numbered-options.ts'
 import { hasLiveContent } from '../../stage/requested-sections.ts'

@@ -1,28 +1,28 @@
 import { gameOfPage } from '../../../course/play/lesson-games.ts'
 import { createPuzzleRun } from '../../../course/play/puzzle-run.ts'
-import { formatCount } from '../../../kernel/plural.ts'
-import { runToCompletion, SharedWork } from '../../../kernel/sliced.ts'
-import type { Knob } from '../../../lab/definition/lab.ts'
-import type { KnobSettings } from '../../../lab/language/knob-text.ts'
-import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import { runToCompletion, SharedWork } from '../../../engine/kernel/sliced.ts'
+import type { Knob } from '../../../engine/lab/definition/lab.ts'
+import type { KnobSettings } from '../../../engine/lab/language/knob-text.ts'
+import { isGoalReached } from '../../../engine/lab/tasks/goal-parts.ts'
 import {
   commandsOfKeyPresses,
   countPuzzleMoves,
   puzzleTimeLimitUs,
   timedKeyPressesIn,
-} from '../../../lab/tasks/puzzle.ts'
-import { replayUntilCondition } from '../../../lab/tasks/replay-until-condition.ts'
-import { failedIndexesOf, tryDays, verdictOnDays } from '../../../player/days.ts'
-import { isAtFinalMoment, jumpToStop, playStageRun, tickStageRun } from '../../../player/playback.ts'
-import { isPlaying } from '../../../player/playback-state.ts'
+} from '../../../engine/lab/tasks/puzzle.ts'
+import { replayUntilCondition } from '../../../engine/lab/tasks/replay-until-condition.ts'
+import { failedIndexesOf, tryDays, verdictOnDays } from '../../../engine/player/days.ts'
+import { isAtFinalMoment, jumpToStop, playStageRun, tickStageRun } from '../../../engine/player/playback.ts'
+import { isPlaying } from '../../../engine/player/playback-state.ts'
 import {
   createStageRun,
   pauseStageRun,
   type StageRun,
   stageRunWithSession,
   withDirection,
-} from '../../../player/stage-run.ts'
-import { verdictToShow } from '../../../player/verdict.ts'
+} from '../../../engine/player/stage-run.ts'
+import { verdictToShow } from '../../../engine/player/verdict.ts'
 import { editState } from '../../edit-state.ts'
 import type { KeyAction } from '../../keymap.ts'
 import { applyGameAction } from '../../stage/run-controls.ts'

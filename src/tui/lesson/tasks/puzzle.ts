@@ -1,7 +1,7 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { currentPageOf } from '../../../course/play/page-position.ts'
-import { screenLettersOf } from '../../../lab/definition/screen-letter.ts'
-import { isPlaying } from '../../../player/playback-state.ts'
+import { screenLettersOf } from '../../../engine/lab/definition/screen-letter.ts'
+import { isPlaying } from '../../../engine/player/playback-state.ts'
 import { resetSkipWarning } from '../page-state.ts'
 import {
   beforeMoveInPuzzle,

@@ -1,6 +1,6 @@
 import type { TaskOf } from '../../../course/play/task.ts'
-import type { Situation } from '../../../lab/run/situation.ts'
-import { openSituationOf, type Trial } from '../../../lab/tasks/trial.ts'
+import type { Situation } from '../../../engine/lab/run/situation.ts'
+import { openSituationOf, type Trial } from '../../../engine/lab/tasks/trial.ts'
 import type { PageState } from '../page-state.ts'
 
 export interface RoutineTask extends TaskOf<'routine'> {

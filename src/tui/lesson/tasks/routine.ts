@@ -1,13 +1,19 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { runOfTrial, runOfTriedCase } from '../../../course/play/machine-run.ts'
 import { currentPageOf } from '../../../course/play/page-position.ts'
-import { joinWithOr } from '../../../kernel/join-words.ts'
-import { isWait } from '../../../lab/run/situation.ts'
-import { firstTrialOf, openSituationOf, resultOf, type Trial, trialsOfSolution } from '../../../lab/tasks/trial.ts'
-import { jumpToStop, playStageRun, showResult } from '../../../player/playback.ts'
-import { isPlaying } from '../../../player/playback-state.ts'
-import { keptStepsOf, numberedChoicesOf, verdictOnCase } from '../../../player/routine-verdict.ts'
-import type { Verdict } from '../../../player/verdict.ts'
+import { joinWithOr } from '../../../engine/kernel/join-words.ts'
+import { isWait } from '../../../engine/lab/run/situation.ts'
+import {
+  firstTrialOf,
+  openSituationOf,
+  resultOf,
+  type Trial,
+  trialsOfSolution,
+} from '../../../engine/lab/tasks/trial.ts'
+import { jumpToStop, playStageRun, showResult } from '../../../engine/player/playback.ts'
+import { isPlaying } from '../../../engine/player/playback-state.ts'
+import { keptStepsOf, numberedChoicesOf, verdictOnCase } from '../../../engine/player/routine-verdict.ts'
+import type { Verdict } from '../../../engine/player/verdict.ts'
 import type { KeyAction, PressedKey } from '../../keymap.ts'
 import { digitsUpTo } from '../../prose/numbered-options.ts'
 import { resetSkipWarning, withTaskChanges } from '../page-state.ts'

@@ -1,5 +1,5 @@
 import type { ResolvedTask } from '../../../course/play/task.ts'
-import type { Goal } from '../../../lab/definition/tasks.ts'
+import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 import { editState } from '../../edit-state.ts'
 import { type PageState, shownVerdictOf } from '../page-state.ts'
 import type { TaskTransition } from './task-kind.ts'

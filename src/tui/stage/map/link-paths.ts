@@ -1,4 +1,4 @@
-import { createKeyedCache, type KeyedCache } from '../../../kernel/keyed-cache.ts'
+import { createKeyedCache, type KeyedCache } from '../../../engine/kernel/keyed-cache.ts'
 import { stringWidth } from '../../width.ts'
 import { DOWN, LEFT, RIGHT, UP } from '../directions.ts'
 import { boxesOverlap, type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'

@@ -1,10 +1,10 @@
-import type { NodeId } from '../../../kernel/ids.ts'
-import { lookup } from '../../../kernel/lookup.ts'
-import { uncommittedFactLabel } from '../../../kernel/trace-texts.ts'
-import type { Fact, NodeView } from '../../../kernel/view.ts'
-import type { Lab } from '../../../lab/definition/lab.ts'
-import { valueWithNodeLabels, withNodeLabels } from '../../../lab/naming/node-labels.ts'
-import { formatValueOrSiblings } from '../../../lab/naming/value-text.ts'
+import type { NodeId } from '../../../engine/kernel/ids.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
+import { uncommittedFactLabel } from '../../../engine/kernel/trace-texts.ts'
+import type { Fact, NodeView } from '../../../engine/kernel/view.ts'
+import type { Lab } from '../../../engine/lab/definition/lab.ts'
+import { valueWithNodeLabels, withNodeLabels } from '../../../engine/lab/naming/node-labels.ts'
+import { formatValueOrSiblings } from '../../../engine/lab/naming/value-text.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 
 /** Ten characters are the text width of a 14-column card. */

@@ -1,4 +1,4 @@
-import { memoizeLast } from '../../../kernel/memoize-last.ts'
+import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import type { Style } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import {

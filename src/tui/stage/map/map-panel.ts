@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { memoizeLast } from '../../../kernel/memoize-last.ts'
+import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import type { Line } from '../../line.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'

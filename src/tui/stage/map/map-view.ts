@@ -1,5 +1,5 @@
-import type { MapPosition, Zone } from '../../../lab/definition/lab.ts'
-import type { CategoricalColour } from '../../../lab/definition/panels/vocabulary.ts'
+import type { MapPosition, Zone } from '../../../engine/lab/definition/lab.ts'
+import type { CategoricalColour } from '../../../engine/lab/definition/panels/vocabulary.ts'
 import type { Style } from '../../theme.ts'
 
 export interface MapCard {

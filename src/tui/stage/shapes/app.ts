@@ -1,5 +1,5 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { AppBox, AppShape } from '../../../lab/panels/shapes/app.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import type { AppBox, AppShape } from '../../../engine/lab/panels/shapes/app.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

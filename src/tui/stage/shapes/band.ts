@@ -1,5 +1,5 @@
-import { formatUsAsSeconds } from '../../../kernel/time.ts'
-import type { BandShape } from '../../../lab/panels/shapes/band.ts'
+import { formatUsAsSeconds } from '../../../engine/kernel/time.ts'
+import type { BandShape } from '../../../engine/lab/panels/shapes/band.ts'
 import { Canvas } from '../../canvas.ts'
 import { line } from '../../line.ts'
 import type { Panel } from '../panel.ts'

@@ -1,4 +1,4 @@
-import type { BoxesShape, MachineBox } from '../../../lab/panels/shapes/boxes.ts'
+import type { BoxesShape, MachineBox } from '../../../engine/lab/panels/shapes/boxes.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

@@ -1,5 +1,5 @@
-import { sum } from '../../../kernel/sum.ts'
-import type { Chip, ChipRow, ChipsShape } from '../../../lab/panels/shapes/chips.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { Chip, ChipRow, ChipsShape } from '../../../engine/lab/panels/shapes/chips.ts'
 import { fitToWidth, type Line, line, lineWidth, type TextSpan, truncateLine } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'

@@ -1,5 +1,5 @@
-import { sum } from '../../../kernel/sum.ts'
-import type { Gauge } from '../../../lab/panels/shapes/gauges.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { Gauge } from '../../../engine/lab/panels/shapes/gauges.ts'
 import { PARTIAL_BLOCKS } from '../../glyphs.ts'
 import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

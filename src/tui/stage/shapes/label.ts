@@ -1,4 +1,4 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { Canvas } from '../../canvas.ts'
 import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'

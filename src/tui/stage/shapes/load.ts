@@ -1,4 +1,4 @@
-import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../../../lab/panels/shapes/load.ts'
+import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../../../engine/lab/panels/shapes/load.ts'
 import { Canvas } from '../../canvas.ts'
 import { verticalBarGlyphs } from '../../glyphs.ts'
 import { alignLeftAndRight, type Line, line } from '../../line.ts'

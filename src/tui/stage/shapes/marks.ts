@@ -1,4 +1,4 @@
-import type { Mark, MarksShape } from '../../../lab/panels/shapes/marks.ts'
+import type { Mark, MarksShape } from '../../../engine/lab/panels/shapes/marks.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'

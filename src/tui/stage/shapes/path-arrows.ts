@@ -1,5 +1,10 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
-import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../../../lab/panels/shapes/path.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import {
+  isMarkBesideCause,
+  type PathArrow,
+  type PathLink,
+  type PathRow,
+} from '../../../engine/lab/panels/shapes/path.ts'
 import type { Canvas } from '../../canvas.ts'
 import { plainText, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

@@ -1,5 +1,5 @@
-import { formatPercent } from '../../../kernel/format-number.ts'
-import type { PoolShape, PoolWorkerRow } from '../../../lab/panels/shapes/pool.ts'
+import { formatPercent } from '../../../engine/kernel/format-number.ts'
+import type { PoolShape, PoolWorkerRow } from '../../../engine/lab/panels/shapes/pool.ts'
 import { fitToWidth, type Line, line, lineWidth, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'

@@ -1,5 +1,5 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { Dependency, ServerBox, ServersShape } from '../../../lab/panels/shapes/servers.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import type { Dependency, ServerBox, ServersShape } from '../../../engine/lab/panels/shapes/servers.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'

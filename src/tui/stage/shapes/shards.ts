@@ -1,5 +1,5 @@
-import { sum } from '../../../kernel/sum.ts'
-import type { ShardsShape, Strip } from '../../../lab/panels/shapes/shards.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { ShardsShape, Strip } from '../../../engine/lab/panels/shapes/shards.ts'
 import { Canvas } from '../../canvas.ts'
 import { line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'

@@ -1,5 +1,5 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { PointMark } from '../../../lab/panels/shapes/spans.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import type { PointMark } from '../../../engine/lab/panels/shapes/spans.ts'
 import { Canvas } from '../../canvas.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'

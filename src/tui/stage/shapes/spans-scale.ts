@@ -1,4 +1,9 @@
-import { type SpanBar, type SpansShape, skippedUsBefore, type TimeAxis } from '../../../lab/panels/shapes/spans.ts'
+import {
+  type SpanBar,
+  type SpansShape,
+  skippedUsBefore,
+  type TimeAxis,
+} from '../../../engine/lab/panels/shapes/spans.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 

@@ -1,6 +1,6 @@
-import { formatCount } from '../../../kernel/plural.ts'
-import { formatAxisDurationUs } from '../../../kernel/time.ts'
-import { formatQuantity } from '../../../lab/panels/format-quantity.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import { formatAxisDurationUs } from '../../../engine/kernel/time.ts'
+import { formatQuantity } from '../../../engine/lab/panels/format-quantity.ts'
 import {
   formatAxisHours,
   niceAxisStep,
@@ -9,7 +9,7 @@ import {
   type SpansShape,
   skippedUsBefore,
   type TimeAxis,
-} from '../../../lab/panels/shapes/spans.ts'
+} from '../../../engine/lab/panels/shapes/spans.ts'
 import { clipLine, joinColumns, type Line, line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'

@@ -1,4 +1,4 @@
-import type { StateArrow, StateBox, StateMachineShape } from '../../../lab/panels/shapes/states.ts'
+import type { StateArrow, StateBox, StateMachineShape } from '../../../engine/lab/panels/shapes/states.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'

@@ -1,4 +1,4 @@
-import type { TextShape } from '../../../lab/panels/shapes/text.ts'
+import type { TextShape } from '../../../engine/lab/panels/shapes/text.ts'
 import { type Line, truncateLine } from '../../line.ts'
 import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'

@@ -1,5 +1,5 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { TreeNode, TreeShape } from '../../../lab/panels/shapes/tree.ts'
+import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import type { TreeNode, TreeShape } from '../../../engine/lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line, TextSpan } from '../../line.ts'
 import type { Theme, Tone } from '../../theme.ts'

@@ -1,5 +1,5 @@
-import { formatDurationUs } from '../../../kernel/time.ts'
-import type { Wait, WaitsShape } from '../../../lab/panels/shapes/waits.ts'
+import { formatDurationUs } from '../../../engine/kernel/time.ts'
+import type { Wait, WaitsShape } from '../../../engine/lab/panels/shapes/waits.ts'
 import { Canvas } from '../../canvas.ts'
 import { verticalBarGlyphs } from '../../glyphs.ts'
 import { type Line, line, truncateLine } from '../../line.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { describeKeysToGoal } from '../../../../src/cli/commands/teach/keys-to-goal.ts'
 import { inheritedRunWithGoalsSolved } from '../../../../src/course/play/expected-run.ts'
-import { runToCompletion } from '../../../../src/kernel/sliced.ts'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { rowsOf } from '../../../../src/tui/hands-on/fault-list.ts'
 import { initialLessonStateAt } from '../../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isPlaying } from '../../../../src/player/playback-state.ts'
+import { isPlaying } from '../../../../src/engine/player/playback-state.ts'
 import { pageStageOf } from '../../../../src/tui/lesson/page-run.ts'
 import { layOutPageStage } from '../../../../src/tui/lesson/page-stage.ts'
 import { plainText } from '../../../../src/tui/line.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { runToCompletion } from '../../../../src/kernel/sliced.ts'
-import { wayOnOf } from '../../../../src/player/ways.ts'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
+import { wayOnOf } from '../../../../src/engine/player/ways.ts'
 import { gameOf } from '../../../../src/tui/lesson/lesson-state.ts'
 import { describeNextStep, searchForTip, tipOf } from '../../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'

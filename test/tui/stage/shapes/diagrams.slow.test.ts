@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { BranchRow, TreeNode } from '../../../../src/lab/panels/shapes/tree.ts'
+import type { BranchRow, TreeNode } from '../../../../src/engine/lab/panels/shapes/tree.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import type { Panel } from '../../../../src/tui/stage/panel.ts'
 import { branchesPanel } from '../../../../src/tui/stage/shapes/branches.ts'

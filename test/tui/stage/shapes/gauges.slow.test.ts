@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Gauge } from '../../../../src/lab/panels/shapes/gauges.ts'
+import type { Gauge } from '../../../../src/engine/lab/panels/shapes/gauges.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { gaugesPanel } from '../../../../src/tui/stage/shapes/gauges.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'

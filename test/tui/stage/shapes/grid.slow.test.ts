@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { GridShape } from '../../../../src/lab/panels/shapes/grid.ts'
+import type { GridShape } from '../../../../src/engine/lab/panels/shapes/grid.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { gridPanel } from '../../../../src/tui/stage/shapes/grid.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'

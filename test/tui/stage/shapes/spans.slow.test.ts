@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { SpansShape } from '../../../../src/lab/panels/shapes/spans.ts'
+import type { SpansShape } from '../../../../src/engine/lab/panels/shapes/spans.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { timeSpansPanel } from '../../../../src/tui/stage/shapes/spans.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'

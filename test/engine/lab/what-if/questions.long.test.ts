@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { isChapter } from '../../../../src/course/lesson/lesson.ts'
+import { expectedBaselineOf, pagesWithStory, whatIfsOfPage } from '../../../../src/course/play/page-baseline.ts'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
+import { replayBaseline } from '../../../../src/engine/lab/what-if/replay.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sampled } from '../../../support/course-sample.ts'
+import { sample } from '../../../support/sample.ts'
+import { lessonIds } from '../../../tui/what-if/stories.ts'
+import { problemsOnOtherSeeds } from './other-seeds.ts'
+
+const idsForOtherSeeds = sample(sampled.labs(lessonIds), 2)
+
+// `lessons.long` plays every question on its own seed, as a part of `lesson check`.
+it.each(sampled.labs(lessonIds))('the questions of %s are short, have results and need no luck', id => {
+  const lesson = bundledCourse.lesson(id)
+  const pages = pagesWithStory(lesson, resolveLabWithBuiltIns(lesson.lab))
+  expect([...(isChapter(lesson) ? [1, 2] : []), 3, 4, 5, 6]).toContain(
+    pages.flatMap(page => whatIfsOfPage(page)).length,
+  )
+  for (const page of pages.filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
+    const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+    expect(before.readings, 'a page with questions names its results').not.toEqual([])
+    expect(before.baseline.whatIfs.filter(({ ask }) => ask.length > 50)).toEqual([])
+    if (idsForOtherSeeds.includes(id)) expect(problemsOnOtherSeeds(before)).toEqual([])
+  }
+})
