@@ -2,11 +2,12 @@ import { isMainThread, workerData } from 'node:worker_threads'
 import type { CliDependencies } from './cli/context.ts'
 import { createProcessIo } from './cli/process-io.ts'
 import { version } from './cli/version.ts'
-import { openCompiledCourse } from './loading/compiled-course.ts'
-import { compiledCourseFolder } from './loading/compiled-course-folder.ts'
+import { openCompiledCourse } from './course/loading/compiled-course.ts'
+import { compiledCourseFolder } from './course/loading/compiled-course-folder.ts'
 import { capabilitiesOfOwnTerminal } from './tui/terminal/capabilities.ts'
 
-const readDesign = async (file: string) => (await import('./briefs/own-design/read-own-design.ts')).readOwnDesign(file)
+const readDesign = async (file: string) =>
+  (await import('./design/briefs/own-design/read-own-design.ts')).readOwnDesign(file)
 
 /** The entry point of the UI and the CLI, and also of worker threads and the process that writes to the clipboard. */
 const main = async (): Promise<void> => {

@@ -3,6 +3,7 @@ import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { caseSchema } from '../../src/course/cases/case-schema.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
+import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/questions/quiz-question.ts'
 import { allDetectors } from '../../src/engine/check/findings/detectors.ts'
 import { groupBy } from '../../src/engine/kernel/group-by.ts'
@@ -30,7 +31,6 @@ import { describePrerequisites } from '../../src/engine/protocols/prerequisites.
 import type { RegisteredProtocol } from '../../src/engine/protocols/registration.ts'
 import { protocolsByName } from '../../src/engine/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/engine/sim/strategies.ts'
-import { loadLabDefinition } from '../../src/loading/load-lab.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
 
 const code = (text: string): string => `\`${text}\``

@@ -23,7 +23,9 @@ const idsOfFile = file => {
 const labsBuildingOnAny = async files => {
   if (files.length === 0) return []
   const bundled = resolve('node_modules/.cache/netsplit/lab-bases.cjs')
-  await bundle(fileURLToPath(new URL('../../src/loading/lab-bases.ts', import.meta.url)), bundled, { plugins: [] })
+  await bundle(fileURLToPath(new URL('../../src/course/loading/lab-bases.ts', import.meta.url)), bundled, {
+    plugins: [],
+  })
   const { labsBuildingOn } = createRequire(import.meta.url)(bundled)
   return files.flatMap(file => labsBuildingOn('lessons', file)).map(lab => lab.replaceAll('\\', '/'))
 }
@@ -53,7 +55,7 @@ export const changedContent = async changed => {
 const isNamedAfter = (test, id) => {
   if (id.startsWith('raft-')) return test.startsWith('test/exercise/raft/')
   const [track, lesson] = id.split('/')
-  const names = lesson ? [`course/takeaways/${lesson}`, `course/stories/${track}`] : [`briefs/${id}`]
+  const names = lesson ? [`course/takeaways/${lesson}`, `course/stories/${track}`] : [`design/briefs/${id}`]
   return names.some(name => test.startsWith(`test/${name}.`))
 }
 

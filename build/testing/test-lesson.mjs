@@ -13,7 +13,7 @@ const CHECKS = [
   { file: 'test/course/lessons.long.test.ts', title: lessonId },
   { file: 'test/course/lessons.long.test.ts', title: 'the course' },
   { file: 'test/compatibility/inventory.slow.test.ts', title: lessonId },
-  { file: 'test/workshop/workshop-plan.slow.test.ts', title: 'every lesson has a core' },
+  { file: 'test/course/workshop/workshop-plan.slow.test.ts', title: 'every lesson has a core' },
   { file: 'test/course/quiz/guessing.slow.test.ts', title: 'beats chance' },
   { file: 'test/course/quiz/guessing.slow.test.ts', title: 'no number of right options' },
   { file: 'test/course/quiz/round.slow.test.ts', title: 'is named by every question' },

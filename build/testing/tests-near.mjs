@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path/posix'
 import { isQuick, kindOf, testsUnder } from './test-files.mjs'
 
 /** The course and the code that compiles it. Tests read the result from dist/, so no import leads to these. */
-const COURSE_SOURCES = /^(lessons|src\/(engine|files|design|briefs|incidents|course|workshop|loading))\//
+const COURSE_SOURCES = /^(lessons|src\/(engine|files|design|incidents|course))\//
 
 /** @type {(test: string) => string[]} */
 const importsOf = test =>
@@ -25,9 +25,7 @@ const testsByPlace = file => {
   if (file.startsWith('lessons/exercises/'))
     return [...testsUnder('test/exercise').filter(isQuick), 'test/exercise/exercises.long.test.ts']
   if (file.startsWith('lessons/'))
-    return ['test/course', 'test/briefs', 'test/workshop', 'test/tui/lesson', 'test/tui/quiz']
-      .flatMap(testsUnder)
-      .filter(isQuick)
+    return ['test/course', 'test/design/briefs', 'test/tui/lesson', 'test/tui/quiz'].flatMap(testsUnder).filter(isQuick)
   return testsUnder('test/build').filter(isQuick)
 }
 

@@ -1,6 +1,6 @@
 import type { Options } from 'yargs'
-import { openCompiledCourse } from '../loading/compiled-course.ts'
-import { compiledCourseFolder } from '../loading/compiled-course-folder.ts'
+import { openCompiledCourse } from '../course/loading/compiled-course.ts'
+import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { cliCommands, findCliCommand, nonOptionArgumentsOf } from './command-list.ts'
 import type { Io } from './io.ts'

@@ -1,11 +1,11 @@
 import { existsSync, statSync } from 'node:fs'
 import type { Arguments, InferredOptionTypes } from 'yargs'
 import type { Course } from '../course/catalogue/course-content.ts'
-import { openCompiledCourse } from '../loading/compiled-course.ts'
-import { compiledCourseFolder } from '../loading/compiled-course-folder.ts'
-import type { CourseWatcher } from '../loading/course-watcher.ts'
-import { configDirectory } from '../progress/config-directory.ts'
-import { readUserSettings } from '../progress/settings.ts'
+import { openCompiledCourse } from '../course/loading/compiled-course.ts'
+import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
+import { configDirectory } from '../course/progress/config-directory.ts'
+import { readUserSettings } from '../course/progress/settings.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { capabilitiesOfOwnTerminal } from '../tui/terminal/capabilities.ts'
 import type { AppStartOptions } from '../tutor/start-app.ts'
@@ -117,15 +117,15 @@ const requireFolder = (path: string): void => {
 const openCourse = async (folder: string | null, onProgress: (text: string) => void): Promise<Course> => {
   const bundled = openCompiledCourse(compiledCourseFolder)
   if (folder === null) return bundled
-  const { readUserCourse } = await import('../loading/read-lessons.ts')
+  const { readUserCourse } = await import('../course/loading/read-lessons.ts')
   return readUserCourse(folder, bundled, onProgress)
 }
 
 const createCourseWatcher = async (folder: string | null): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
   const [{ readUserCourse }, { createCourseFolderWatcher }] = await Promise.all([
-    import('../loading/read-lessons.ts'),
-    import('../loading/course-watcher.ts'),
+    import('../course/loading/read-lessons.ts'),
+    import('../course/loading/course-watcher.ts'),
   ])
   return createCourseFolderWatcher(folder, () => readUserCourse(folder, openCompiledCourse(compiledCourseFolder)))
 }

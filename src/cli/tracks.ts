@@ -1,8 +1,8 @@
 import { askedQuestionIds } from '../course/catalogue/course.ts'
 import { type LessonStatus, lessonProgress } from '../course/learner/progress.ts'
 import { progressOfJournal } from '../course/migrations/progress/convert-journal.ts'
-import { configDirectory } from '../progress/config-directory.ts'
-import { loadJournal } from '../progress/load-journal.ts'
+import { configDirectory } from '../course/progress/config-directory.ts'
+import { loadJournal } from '../course/progress/load-journal.ts'
 import { hasSeenOnlyAfterword } from '../tui/screen/progress-marks.ts'
 import type { CommandContext } from './context.ts'
 

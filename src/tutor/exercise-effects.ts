@@ -4,6 +4,8 @@ import type { Course } from '../course/catalogue/course-content.ts'
 import type { Exercise } from '../course/exercises/exercise.ts'
 import { exerciseIn } from '../course/exercises/exercise-in-language.ts'
 import { type Language, languageOfFile, otherLanguage } from '../course/exercises/language.ts'
+import { recordRecentExerciseFolders } from '../course/progress/exercise-folders.ts'
+import { saveExerciseLanguage } from '../course/progress/settings.ts'
 import { canonicalFolderPath } from '../exercise/find-edited-solution.ts'
 import { DEFAULT_JUDGE_SEED } from '../exercise/judge/verdict.ts'
 import { runJudgeJob } from '../exercise/process/run-job.ts'
@@ -16,8 +18,6 @@ import {
   resetToStarter,
   tryReadSolutionText,
 } from '../exercise/workspace.ts'
-import { recordRecentExerciseFolders } from '../progress/exercise-folders.ts'
-import { saveExerciseLanguage } from '../progress/settings.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { ExerciseEffect } from '../tui/screen/effect.ts'

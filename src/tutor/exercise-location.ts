@@ -3,6 +3,8 @@ import { basename, dirname, isAbsolute, relative, resolve } from 'node:path'
 import type { Exercise } from '../course/exercises/exercise.ts'
 import { exerciseIn } from '../course/exercises/exercise-in-language.ts'
 import { type Language, otherLanguage } from '../course/exercises/language.ts'
+import { readRecentExerciseFolders } from '../course/progress/exercise-folders.ts'
+import { readUserSettings } from '../course/progress/settings.ts'
 import {
   canonicalFolderPath,
   findEditedSolution,
@@ -10,8 +12,6 @@ import {
 } from '../exercise/find-edited-solution.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../exercise/judging-setup.ts'
 import { learnerSolutionPath } from '../exercise/workspace.ts'
-import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
-import { readUserSettings } from '../progress/settings.ts'
 
 export interface ExerciseLocation {
   readonly folder: string

@@ -1,8 +1,8 @@
 import { EVENT_VERSIONS, type JournalRecord } from '../course/events/progress-event.ts'
 import { foldProgress } from '../course/learner/progress.ts'
-import type { ProgressStore } from '../progress/progress-store.ts'
-import type { SaveStatus } from '../progress/save-status.ts'
-import { saveSpeed } from '../progress/settings.ts'
+import type { ProgressStore } from '../course/progress/progress-store.ts'
+import type { SaveStatus } from '../course/progress/save-status.ts'
+import { saveSpeed } from '../course/progress/settings.ts'
 import type { AppPorts } from '../tui/app/app-ports.ts'
 
 interface Persistence extends Pick<AppPorts, 'record' | 'saveSpeed'> {

@@ -1,5 +1,5 @@
 import type { Course } from '../course/catalogue/course-content.ts'
-import type { CourseWatcher } from '../loading/course-watcher.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import type { RunningApp } from '../tui/app/run-app.tsx'
 import { keyActionOf } from '../tui/keymap.ts'
 import type { TerminalCapabilities } from '../tui/terminal/capabilities.ts'

@@ -51,7 +51,7 @@ it.each([
   ['cart', 'shared', 'test/exercise/exercises.long.test.ts'],
   ['cart', 'shared', 'test/exercise/python/exercises.slow.test.ts'],
   ['raft-kv', 'own', 'test/exercise/raft/raft.long.test.ts'],
-  ['opening-night', 'own', 'test/briefs/opening-night.slow.test.ts'],
+  ['opening-night', 'own', 'test/design/briefs/opening-night.slow.test.ts'],
 ])('the tests of %s have among their %s files %s', (id, kind, file) => {
   expect(testsOfContent([id])[kind]).toContain(file)
 })

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { compileLessons } from '../../build/bundling/compile-lessons.ts'
+import { compileCourse } from '../../src/course/loading/compile.ts'
 import { createInMemoryMemoizer } from '../../src/engine/kernel/memoize.ts'
-import { compileCourse } from '../../src/loading/compile.ts'
 import { refusal, tinyLesson } from '../course/tiny-lesson.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'netsplit-compile-'))

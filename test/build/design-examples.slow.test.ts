@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { parseOwnDesign } from '../../src/briefs/own-design/read-own-design.ts'
+import { parseOwnDesign } from '../../src/design/briefs/own-design/read-own-design.ts'
 import { isGroup } from '../../src/design/reading/plan.ts'
 import { planOf } from '../../src/design/reading/resolve-plan.ts'
 import { VERBS } from '../../src/design/reading/written-steps.ts'

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { checkLesson } from '../../src/authoring/check-lesson.ts'
 import { describeKeysToGoal } from '../../src/cli/commands/teach/keys-to-goal.ts'
+import { checkLesson } from '../../src/course/authoring/check-lesson.ts'
+import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { COMMAND_SYNTAX } from '../../src/engine/lab/language/command-table.ts'
 import {
   CONDITION_SYNTAX,
@@ -14,7 +15,6 @@ import { parseScript } from '../../src/engine/lab/language/script-text.ts'
 import { runLab } from '../../src/engine/lab/runner/run-lab.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import type { TextFile } from '../../src/files/read-content-file.ts'
-import { loadLabDefinition } from '../../src/loading/load-lab.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
 import { findPageProblems } from '../../src/tui/page-check/page-problems.ts'
 import { WORKER_LAB } from '../tui/lesson/worker-lesson.ts'

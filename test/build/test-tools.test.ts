@@ -88,7 +88,7 @@ it.each([
   ['test/support/setup.ts', 'test/tui/quiz/quiz.test.ts', true],
   ['lessons/exercises/new/judge.ts', 'test/exercise/exercises.long.test.ts', true],
   ['src/engine/protocols/raft/election.ts', 'test/engine/protocols/raft/safety.alone.test.ts', true],
-  ['src/authoring/check-lesson.ts', 'test/authoring/lesson-command.slow.test.ts', true],
+  ['src/course/authoring/check-lesson.ts', 'test/course/authoring/lesson-command.slow.test.ts', true],
   ['docs/labs.md', 'test/build/documents.test.ts', true],
   ['LICENSE', 'test/tidy.test.ts', true],
 ])('after a change to %s, npm run check runs %s: %s', (changed, test, runs) => {

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { coursePartsToCheck } from '../../src/authoring/check-course.ts'
+import { coursePartsToCheck } from '../../src/course/authoring/check-course.ts'
 import { createLabEvaluator } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DIRECT } from '../briefs/tickets.ts'
+import { DIRECT } from '../design/briefs/tickets.ts'
 import { netsplit } from './session.ts'
 
 const check = (set: string, ...more: string[]) => netsplit(['design', 'tickets', '--check', '--set', set, ...more])

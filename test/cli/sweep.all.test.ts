@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { freshHome } from '../course/progress/home.ts'
 import { raftLab } from '../engine/lab/mini-labs.ts'
-import { freshHome } from '../progress/home.ts'
 import { netsplit } from './session.ts'
 
 describe('netsplit sweep staleness', () => {

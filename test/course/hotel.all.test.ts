@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { misjudgedAttemptWarnings } from '../../src/authoring/check-what-ifs.ts'
+import { misjudgedAttemptWarnings } from '../../src/course/authoring/check-what-ifs.ts'
 import { expectedPageAt } from '../../src/course/play/expected-run.ts'
 import { expectedBaselineOf } from '../../src/course/play/page-baseline.ts'
 import { parseKnobsAndScript } from '../../src/engine/lab/language/script-text.ts'

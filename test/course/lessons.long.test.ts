@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { sizeProblems } from '../../build/lesson-size/measure.ts'
-import { lostTextWarnings } from '../../src/authoring/warnings/lost-text.ts'
 import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { lostTextWarnings } from '../../src/course/authoring/warnings/lost-text.ts'
 import { allChapters, allLessons, lessonsAndChapters } from '../../src/course/catalogue/course.ts'
 import { headingOf } from '../../src/course/lesson/heading.ts'
 import { isChapter, type Lesson } from '../../src/course/lesson/lesson.ts'

@@ -1,7 +1,7 @@
 // Whole files as people write them.
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseOwnDesign } from '../../src/briefs/own-design/read-own-design.ts'
+import { parseOwnDesign } from '../../src/design/briefs/own-design/read-own-design.ts'
 import { unusedPartsOf } from '../../src/design/explaining/assumptions.ts'
 import { describeCauses, explainExample } from '../../src/design/explaining/explain-day.ts'
 import { SEEDS } from '../../src/design/judge-design.ts'

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { challengeOf, designOf, formatChoices, knownDesignsOf } from '../../src/briefs/brief.ts'
-import { parseOwnDesign } from '../../src/briefs/own-design/read-own-design.ts'
+import { challengeOf, designOf, formatChoices, knownDesignsOf } from '../../src/design/briefs/brief.ts'
+import { parseOwnDesign } from '../../src/design/briefs/own-design/read-own-design.ts'
 import { HARD_CAUSES } from '../../src/incidents/hard/causes.ts'
 import { preventionBriefOf } from '../../src/incidents/hard/prevention.ts'
 import { incidentOf } from '../../src/incidents/incident.ts'
-import { everyDesign, sample } from '../briefs/brief-driver.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { everyDesign, sample } from './briefs/brief-driver.ts'
 
 const GENERATED = 'test/released/f0ce26d7/generated-designs'
 

@@ -1,5 +1,5 @@
-import { listExampleDesigns } from '../../briefs/own-design/example-designs.ts'
 import { type Course, looksLikeLabFilePath } from '../../course/catalogue/course-content.ts'
+import { listExampleDesigns } from '../../design/briefs/own-design/example-designs.ts'
 import { isFolder } from '../../files/list-files.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'

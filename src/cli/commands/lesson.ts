@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import type { CoursePart } from '../../authoring/course-part.ts'
+import type { CoursePart } from '../../course/authoring/course-part.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { goalIdsInUse, predictionIdsInUse } from '../../course/lesson/tasks-in-use.ts'
+import { openCompiledCourse } from '../../course/loading/compiled-course.ts'
+import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { findFile } from '../../files/list-files.ts'
-import { openCompiledCourse } from '../../loading/compiled-course.ts'
-import { compiledCourseFolder } from '../../loading/compiled-course-folder.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { pathArgument } from '../command-lines.ts'
@@ -116,7 +116,7 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
     )
   const show = createStatusLine(context.stderr)
   const print = (text: string): void => context.stdout.write(`${sanitizeLine(text)}\n`)
-  const { lostTextWarnings } = await import('../../authoring/warnings/lost-text.ts')
+  const { lostTextWarnings } = await import('../../course/authoring/warnings/lost-text.ts')
   for (const { message } of lostTextWarnings(folder)) context.warn(message)
   const parts = isExercise ? [] : await loadPartsToCheck(folder)
   if (parts instanceof ContentError) {
@@ -125,7 +125,7 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
     return
   }
   if (outcomes !== null) return (await import('./lesson/show-outcomes.ts')).showOutcomes(parts, outcomes, context)
-  const { baseFileWarnings } = await import('../../authoring/warnings/base-file-names.ts')
+  const { baseFileWarnings } = await import('../../course/authoring/warnings/base-file-names.ts')
   for (const { message } of baseFileWarnings(folder, openCompiledCourse(compiledCourseFolder))) context.warn(message)
   let problemCount = 0
   for (const [index, part] of parts.entries()) {
@@ -140,7 +140,7 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
     await setImmediate()
   }
   const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
-  const { checkPrecedingLesson } = await import('../../authoring/check-preceding-lesson.ts')
+  const { checkPrecedingLesson } = await import('../../course/authoring/check-preceding-lesson.ts')
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
@@ -167,7 +167,7 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
     const { loadCoursePartsForLessonCheck } = await import('./lesson/check-lessons.ts')
-    const { briefPartsToCheck } = await import('../../authoring/check-briefs.ts')
+    const { briefPartsToCheck } = await import('../../course/authoring/check-briefs.ts')
     const parts = loadCoursePartsForLessonCheck(folder, openCompiledCourse(compiledCourseFolder))
     // An author may have called a track `briefs`.
     return parts.some(({ name }) => name.startsWith('briefs/')) ? parts : [...parts, ...briefPartsToCheck(folder)]
@@ -178,7 +178,7 @@ const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] |
 }
 
 const describeContents = async (lesson: Lesson): Promise<string> => {
-  const whatIfs = (await import('../../authoring/check-what-ifs.ts')).countWhatIfs(lesson)
+  const whatIfs = (await import('../../course/authoring/check-what-ifs.ts')).countWhatIfs(lesson)
   const results = (lesson.lab.results?.length ?? 0) + (lesson.puzzle?.results?.length ?? 0)
   return [
     formatCount(goalIdsInUse(lesson).length, 'goal'),

@@ -6,6 +6,7 @@ import {
   type JournalCourse,
   progressOfJournal,
 } from '../../course/migrations/progress/convert-journal.ts'
+import { effectiveProgressEvents } from '../../course/progress/journal.ts'
 import { groupBy } from '../../engine/kernel/group-by.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import {
@@ -17,7 +18,6 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../files/list-files.ts'
-import { effectiveProgressEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {

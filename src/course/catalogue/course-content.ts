@@ -1,4 +1,4 @@
-import type { Brief } from '../../briefs/brief-schema.ts'
+import type { Brief } from '../../design/briefs/brief-schema.ts'
 import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { ContentError } from '../../files/content-error.ts'
 import type { AtlasSystem } from '../atlas/system.ts'

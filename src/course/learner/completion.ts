@@ -1,4 +1,4 @@
-import type { BriefSummary } from '../../briefs/brief-summary.ts'
+import type { BriefSummary } from '../../design/briefs/brief-summary.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from './progress.ts'
 

@@ -1,4 +1,4 @@
-import type { Decision } from '../../briefs/brief-schema.ts'
+import type { Decision } from '../../design/briefs/brief-schema.ts'
 import type { Json } from '../../engine/kernel/json.ts'
 import { TIGHT_CAPACITY_PER_S } from './ticket-shop.ts'
 

@@ -1,4 +1,4 @@
-import type { Decision, Round } from '../../briefs/brief-schema.ts'
+import type { Decision, Round } from '../../design/briefs/brief-schema.ts'
 import type { Day, Fault } from '../../design/reading/demands.ts'
 import type { Json } from '../../engine/kernel/json.ts'
 import type { HardCauseId } from './causes.ts'

@@ -1,6 +1,6 @@
-import type { BriefSummary } from '../../briefs/brief-summary.ts'
-import { type ExampleDesign, listExampleDesigns } from '../../briefs/own-design/example-designs.ts'
 import type { Progress } from '../../course/learner/progress.ts'
+import type { BriefSummary } from '../../design/briefs/brief-summary.ts'
+import { type ExampleDesign, listExampleDesigns } from '../../design/briefs/own-design/example-designs.ts'
 import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { sum } from '../../engine/kernel/sum.ts'

@@ -1,5 +1,5 @@
 // A round's brief, which has only what is new, and the page with all that holds in it.
-import { chosenValue, designOf, labelOfValue, liftedSayingsOf, sayingsOf } from '../../briefs/brief.ts'
+import { chosenValue, designOf, labelOfValue, liftedSayingsOf, sayingsOf } from '../../design/briefs/brief.ts'
 import {
   describeAimedFaults,
   describeDay,

@@ -1,5 +1,5 @@
-import { formatChoices, isOpen, offeredDecisions } from '../../briefs/brief.ts'
-import type { Row } from '../../briefs/open/subject.ts'
+import { formatChoices, isOpen, offeredDecisions } from '../../design/briefs/brief.ts'
+import type { Row } from '../../design/briefs/open/subject.ts'
 import type { DayResult } from '../../design/explaining/day-result.ts'
 import { describeAimedFaults, describeDay } from '../../design/explaining/facts.ts'
 import { resultTitlesOf, SEEDS } from '../../design/judge-design.ts'

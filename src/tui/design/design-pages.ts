@@ -7,9 +7,9 @@ import {
   decisionsToChange,
   differingDecisions,
   dueDrawbacksOf,
-} from '../../briefs/brief.ts'
-import { labelOfChoice } from '../../briefs/open/positions.ts'
-import { stepIdOf } from '../../briefs/open/subject.ts'
+} from '../../design/briefs/brief.ts'
+import { labelOfChoice } from '../../design/briefs/open/positions.ts'
+import { stepIdOf } from '../../design/briefs/open/subject.ts'
 import { type DayResult, isUndecided } from '../../design/explaining/day-result.ts'
 import { describeSteps, describeUntested } from '../../design/explaining/facts.ts'
 import { allWrittenSteps } from '../../design/reading/written-steps.ts'

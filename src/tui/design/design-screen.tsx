@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { costOf, isOpen } from '../../briefs/brief.ts'
+import { costOf, isOpen } from '../../design/briefs/brief.ts'
 import { resultTitlesOf } from '../../design/judge-design.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'

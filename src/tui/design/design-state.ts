@@ -1,3 +1,4 @@
+import type { Progress } from '../../course/learner/progress.ts'
 import {
   type Challenge,
   type Choices,
@@ -9,12 +10,11 @@ import {
   isOpen,
   offeredDecisions,
   settledChoices,
-} from '../../briefs/brief.ts'
-import type { Brief, Decision } from '../../briefs/brief-schema.ts'
-import type { FixTarget } from '../../briefs/find-fix.ts'
-import { distinctMovesOf } from '../../briefs/open/positions.ts'
-import { decisionIdOf, type Row, type Subject } from '../../briefs/open/subject.ts'
-import type { Progress } from '../../course/learner/progress.ts'
+} from '../../design/briefs/brief.ts'
+import type { Brief, Decision } from '../../design/briefs/brief-schema.ts'
+import type { FixTarget } from '../../design/briefs/find-fix.ts'
+import { distinctMovesOf } from '../../design/briefs/open/positions.ts'
+import { decisionIdOf, type Row, type Subject } from '../../design/briefs/open/subject.ts'
 import type { DayResult } from '../../design/explaining/day-result.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import type { Design } from '../../design/reading/schema.ts'

@@ -8,9 +8,9 @@ import {
   formatChoices,
   isWin,
   knownDesignsOf,
-} from '../../briefs/brief.ts'
-import { type FixTarget, findFix } from '../../briefs/find-fix.ts'
-import { labelOfChoice } from '../../briefs/open/positions.ts'
+} from '../../design/briefs/brief.ts'
+import { type FixTarget, findFix } from '../../design/briefs/find-fix.ts'
+import { labelOfChoice } from '../../design/briefs/open/positions.ts'
 import type { DayResult } from '../../design/explaining/day-result.ts'
 import { mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
 import { judgeDesign } from '../../design/judge-design.ts'

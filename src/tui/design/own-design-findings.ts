@@ -1,7 +1,7 @@
 // The first page of one's own design: what is wrong with it, and what to change.
 
-import { caveatsOf, describeVerdict } from '../../briefs/own-design/summarise-review.ts'
-import { describeOutage, OUTAGE_ADVICE, type ToldFinding } from '../../briefs/own-design/tell-findings.ts'
+import { caveatsOf, describeVerdict } from '../../design/briefs/own-design/summarise-review.ts'
+import { describeOutage, OUTAGE_ADVICE, type ToldFinding } from '../../design/briefs/own-design/tell-findings.ts'
 import { plannedSystemOf } from '../../design/pictures/planned-system.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { blankLine, type Line, line } from '../line.ts'

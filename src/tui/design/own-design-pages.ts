@@ -1,12 +1,12 @@
-import type { OwnDesign } from '../../briefs/own-design/own-design.ts'
+import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
 import {
   dayIdsOf,
   describeKeptPromises,
   MODEL_CAVEAT,
   numberOf,
   type ReviewedDay,
-} from '../../briefs/own-design/review-design.ts'
-import { describeBounds } from '../../briefs/own-design/summarise-review.ts'
+} from '../../design/briefs/own-design/review-design.ts'
+import { describeBounds } from '../../design/briefs/own-design/summarise-review.ts'
 import type { DayResult } from '../../design/explaining/day-result.ts'
 import { describeLoad, describePartInFull, describeSteps } from '../../design/explaining/facts.ts'
 import type { Share } from '../../design/judging/shares.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { boundsOf, numberOf, percentDoneOf, untestedPromisesOf } from '../../briefs/own-design/review-design.ts'
-import { omissionsOf } from '../../briefs/own-design/summarise-review.ts'
+import { boundsOf, numberOf, percentDoneOf, untestedPromisesOf } from '../../design/briefs/own-design/review-design.ts'
+import { omissionsOf } from '../../design/briefs/own-design/summarise-review.ts'
 import { isUndecided } from '../../design/explaining/day-result.ts'
 import { describeLength, formatBound, shortestBoundOf } from '../../design/explaining/describe-long-faults.ts'
 import { SEEDS } from '../../design/judge-design.ts'

@@ -1,16 +1,16 @@
-import { findRemedies, type Remedy } from '../../briefs/own-design/find-remedies.ts'
-import { findingsOf } from '../../briefs/own-design/findings.ts'
-import type { OwnDesign } from '../../briefs/own-design/own-design.ts'
+import { findRemedies, type Remedy } from '../../design/briefs/own-design/find-remedies.ts'
+import { findingsOf } from '../../design/briefs/own-design/findings.ts'
+import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
 import {
   type DaysSoFar,
   dayIdsOf,
   nextDayToRun,
   type ReviewedDay,
   reviewFurther,
-} from '../../briefs/own-design/review-design.ts'
-import { describeScaling } from '../../briefs/own-design/summarise-review.ts'
-import { type ToldFinding, tellFindings } from '../../briefs/own-design/tell-findings.ts'
-import type { SavedDesign } from '../../briefs/own-design/watch-design.ts'
+} from '../../design/briefs/own-design/review-design.ts'
+import { describeScaling } from '../../design/briefs/own-design/summarise-review.ts'
+import { type ToldFinding, tellFindings } from '../../design/briefs/own-design/tell-findings.ts'
+import type { SavedDesign } from '../../design/briefs/own-design/watch-design.ts'
 import type { Example } from '../../design/explaining/day-result.ts'
 import { causesOf } from '../../design/pictures/day-pictures.ts'
 import { SharedWork } from '../../engine/kernel/sliced.ts'

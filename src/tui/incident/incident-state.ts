@@ -1,5 +1,5 @@
-import type { Brief } from '../../briefs/brief-schema.ts'
 import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import type { Brief } from '../../design/briefs/brief-schema.ts'
 import { SharedWork, type Sliced } from '../../engine/kernel/sliced.ts'
 import { type FaultReplayStep, faultReplayOf } from '../../incidents/fault-replay.ts'
 import type { Suspect } from '../../incidents/hard/causes.ts'

@@ -16,7 +16,7 @@ import { currentOrNextQuizRound, roundNumberOf } from '../../course/quiz/round.t
 import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
 import { variantAnswered } from '../../course/review/question-history.ts'
 import { misconceptionBehind } from '../../course/review/wrong-answer.ts'
-import { isFromAnotherOccasion } from '../../workshop/rejoin.ts'
+import { isFromAnotherOccasion } from '../../course/workshop/rejoin.ts'
 import { editState } from '../edit-state.ts'
 import { isAnswerInputEmpty } from '../question/answer-input.ts'
 import { countQuestionAttempts, type QuizState, startQuiz, withGradedAnswer } from '../question/quiz-state.ts'

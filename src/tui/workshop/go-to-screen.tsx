@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { questionsPerSitting } from '../../course/quiz/quiz-topic.ts'
-import { closingQuizOf } from '../../workshop/closing-quiz.ts'
+import { closingQuizOf } from '../../course/workshop/closing-quiz.ts'
 import { blankLine, type Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'

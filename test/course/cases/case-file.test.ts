@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { caseErrors } from '../../../src/authoring/check-case.ts'
+import { caseErrors } from '../../../src/course/authoring/check-case.ts'
 import { evaluateArithmetic } from '../../../src/course/cases/arithmetic.ts'
 import { readCaseVariants } from '../../../src/course/cases/read-case.ts'
 import { solveCase } from '../../../src/course/cases/solve-case.ts'

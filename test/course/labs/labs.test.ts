@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { Course } from '../../../src/course/catalogue/course-content.ts'
-import { loadLabByNameOrPath } from '../../../src/loading/lab-by-name-or-path.ts'
+import { loadLabByNameOrPath } from '../../../src/course/loading/lab-by-name-or-path.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-lab-file-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

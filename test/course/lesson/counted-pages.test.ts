@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-course.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
-import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { folderWith } from '../../cli/folder-with.ts'
 import { netsplit } from '../../cli/session.ts'

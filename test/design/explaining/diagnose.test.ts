@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { challengeOf, designOf, formatChoices } from '../../../src/briefs/brief.ts'
+import { challengeOf, designOf, formatChoices } from '../../../src/design/briefs/brief.ts'
 import { diagnose } from '../../../src/design/explaining/diagnose.ts'
 import { shareOf } from '../../../src/design/judging/shares.ts'
-import { everyDesign } from '../../briefs/brief-driver.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { everyDesign } from '../briefs/brief-driver.ts'
 import { run, scenarioOf } from '../properties/review.ts'
 
 // Here the workers wait now for reads and now for writes, so the cause changes from one moment to the next.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
-import { caveatsOf } from '../../../src/briefs/own-design/summarise-review.ts'
+import { reviewFurther } from '../../../src/design/briefs/own-design/review-design.ts'
+import { caveatsOf } from '../../../src/design/briefs/own-design/summarise-review.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { causesOn, judge, smallDesign } from '../properties/small-design.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
-import { reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
+import { parseOwnDesign } from '../../../src/design/briefs/own-design/read-own-design.ts'
+import { reviewFurther } from '../../../src/design/briefs/own-design/review-design.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'

@@ -1,6 +1,6 @@
 // The pictures are for reading: `-u` rewrites them, and the diff shows what a change does to them.
 import { describe, expect, it } from 'vitest'
-import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
+import { parseOwnDesign } from '../../../src/design/briefs/own-design/read-own-design.ts'
 import { explainExample } from '../../../src/design/explaining/explain-day.ts'
 import { judgeAimedFaults, judgeDay } from '../../../src/design/judge-design.ts'
 import { causesOf, type DayPictures, picturesOf } from '../../../src/design/pictures/day-pictures.ts'
@@ -9,8 +9,8 @@ import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { sum } from '../../../src/engine/kernel/sum.ts'
 import { sequencePanel } from '../../../src/tui/diagram/sequence/sequence-panel.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { driveBrief } from '../../briefs/brief-driver.ts'
 import { plainTheme } from '../../tui/app/trial.ts'
+import { driveBrief } from '../briefs/brief-driver.ts'
 import { PINNED_WEEKS } from '../pinned-weeks.ts'
 
 const picturesFor = (design, result, cause = causesOf(result)[0]) =>

@@ -5,8 +5,8 @@ import { runningSystemOf } from '../../../src/design/pictures/running-system.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { driveBrief } from '../../briefs/brief-driver.ts'
-import { DIRECT, design, lastRound, QUEUED } from '../../briefs/tickets.ts'
+import { driveBrief } from '../briefs/brief-driver.ts'
+import { DIRECT, design, lastRound, QUEUED } from '../briefs/tickets.ts'
 
 const partOf = (system, name) => system.parts.find(({ id }) => id === name)
 

@@ -1,4 +1,4 @@
-import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
+import { parseOwnDesign } from '../../../src/design/briefs/own-design/read-own-design.ts'
 import { resultOf } from '../../../src/design/explaining/day-result.ts'
 import { diagnose } from '../../../src/design/explaining/diagnose.ts'
 import { aimedScenarios } from '../../../src/design/faults/aimed-faults.ts'

@@ -1,8 +1,8 @@
 import { parse } from 'yaml'
-import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
+import { parseOwnDesign } from '../../../src/design/briefs/own-design/read-own-design.ts'
 import { judgeAimedFaults, judgeDay } from '../../../src/design/judge-design.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { STYLES } from '../../briefs/own-design/yaml-styles.ts'
+import { STYLES } from '../briefs/own-design/yaml-styles.ts'
 
 const provider = { kind: 'provider', takesMs: 20 }
 const app = { kind: 'app' }

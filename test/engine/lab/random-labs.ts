@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import fc from 'fast-check'
 import { stringify } from 'yaml'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../../src/engine/kernel/ids.ts'
 import { OPERATION_KINDS } from '../../../src/engine/kernel/operation.ts'
 import { stringsIn } from '../../../src/engine/lab/definition/strings-in.ts'
@@ -10,7 +11,6 @@ import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/engine/
 import { partnersByOption, partnersOf } from '../../../src/engine/protocols/partners.ts'
 import { protocolsByName } from '../../../src/engine/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../../src/engine/sim/strategies.ts'
-import { loadLabDefinition } from '../../../src/loading/load-lab.ts'
 import { cardLinesOf } from '../../../src/tui/stage/map/map-card-text.ts'
 import { fieldsOfLabFile } from './bundled-labs.ts'
 

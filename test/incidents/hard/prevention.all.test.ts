@@ -9,8 +9,8 @@ import {
   isWithinBudget,
   knownDesignsOf,
   parseChoices,
-} from '../../../src/briefs/brief.ts'
-import { briefSchema } from '../../../src/briefs/brief-schema.ts'
+} from '../../../src/design/briefs/brief.ts'
+import { briefSchema } from '../../../src/design/briefs/brief-schema.ts'
 import { explainDay } from '../../../src/design/explaining/explain-day.ts'
 import { judgeDesign } from '../../../src/design/judge-design.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
@@ -23,8 +23,8 @@ import { HARD_CAUSES } from '../../../src/incidents/hard/causes.ts'
 import { generateHardIncident } from '../../../src/incidents/hard/hard-incident.ts'
 import { preventionBriefOf } from '../../../src/incidents/hard/prevention.ts'
 import { incidentOf } from '../../../src/incidents/incident.ts'
-import { everyDesign, resultOn, storyOf } from '../../briefs/brief-driver.ts'
-import { expectMargin } from '../../briefs/brief-rules.ts'
+import { everyDesign, resultOn, storyOf } from '../../design/briefs/brief-driver.ts'
+import { expectMargin } from '../../design/briefs/brief-rules.ts'
 import { sampled } from '../../support/course-sample.ts'
 import { sample, sweepsAreWhole } from '../../support/sample.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { findGlossaryEntries } from '../../../src/course/glossary/find-entries.ts'
+import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-course.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { searchOf } from '../../../src/course/search/course-search.ts'
-import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from './trial.ts'
 

@@ -1,6 +1,6 @@
 import { replaceCurrentScreen } from '../../../src/tui/app/model.ts'
 import { stateAtRound } from '../../../src/tui/design/design-state.ts'
-import { driveBrief } from '../../briefs/brief-driver.ts'
+import { driveBrief } from '../../design/briefs/brief-driver.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { chosenValue, isOpen, offeredDecisions } from '../../../src/briefs/brief.ts'
+import { chosenValue, isOpen, offeredDecisions } from '../../../src/design/briefs/brief.ts'
 import { resultTitlesOf } from '../../../src/design/judge-design.ts'
 import { drawPage } from '../../../src/tui/design/design-pages.ts'
 import { captionsOf } from '../../../src/tui/design/report/report-words.ts'

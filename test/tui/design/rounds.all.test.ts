@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { challengeOf, formatChoices, knownDesignsOf, liftedSayingsOf } from '../../../src/briefs/brief.ts'
+import { challengeOf, formatChoices, knownDesignsOf, liftedSayingsOf } from '../../../src/design/briefs/brief.ts'
 import { HARD_CAUSES } from '../../../src/incidents/hard/causes.ts'
 import { preventionBriefOf } from '../../../src/incidents/hard/prevention.ts'
 import { incidentOf } from '../../../src/incidents/incident.ts'
 import { stateAtRound } from '../../../src/tui/design/design-state.ts'
-import { driveBrief } from '../../briefs/brief-driver.ts'
+import { driveBrief } from '../../design/briefs/brief-driver.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { DesignTrial, openRound, openTickets, stateOf, textOf, withState } from './driver.ts'
 

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { caseErrors } from '../../../src/authoring/check-case.ts'
+import { caseErrors } from '../../../src/course/authoring/check-case.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { readCaseFile } from '../../../src/course/quiz/track-quiz.ts'
 import { runLab } from '../../../src/engine/lab/runner/run-lab.ts'

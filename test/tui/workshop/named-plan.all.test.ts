@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
+import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'

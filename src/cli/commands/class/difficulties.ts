@@ -3,9 +3,9 @@ import { displayedPageCount, displayedPageNumber } from '../../../course/lesson/
 import { headingOf } from '../../../course/lesson/heading.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
+import { type ChosenCourse, courseOfQuizIn } from '../../../course/workshop/chosen-course.ts'
 import { groupBy } from '../../../engine/kernel/group-by.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
-import { type ChosenCourse, courseOfQuizIn } from '../../../workshop/chosen-course.ts'
 import type { ClassReport } from './class-report.ts'
 import { formatHeadcounts } from './headcount.ts'
 

@@ -1,4 +1,4 @@
-import type { ChosenCourse } from '../../../workshop/chosen-course.ts'
+import type { ChosenCourse } from '../../../course/workshop/chosen-course.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { ClassReport } from './class-report.ts'

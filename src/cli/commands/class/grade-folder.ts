@@ -4,6 +4,7 @@ import { allLessons } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { languageOfFile } from '../../../course/exercises/language.ts'
+import { resolveChosenCourse } from '../../../course/loading/resolve-chosen-course.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { DEFAULT_JUDGE_SEED } from '../../../exercise/judge/verdict.ts'
 import { MAX_JUDGE_MEMORY_MB } from '../../../exercise/process/limits.ts'
@@ -16,7 +17,6 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../../files/list-files.ts'
-import { resolveChosenCourse } from '../../../loading/resolve-chosen-course.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
 import { idsOfTracksAndLessons, requireKnownName, requireLearnTarget } from '../../names.ts'

@@ -1,7 +1,7 @@
-import type { BriefSummary } from '../../../briefs/brief-summary.ts'
 import { CODE_ERROR_PSEUDO_RULE, type ExerciseSummary } from '../../../course/exercises/exercise.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
+import type { BriefSummary } from '../../../design/briefs/brief-summary.ts'
 import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../incidents/incident.ts'

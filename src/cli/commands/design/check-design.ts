@@ -11,8 +11,8 @@ import {
   isWin,
   isWithinBudget,
   parseChoices,
-} from '../../../briefs/brief.ts'
-import type { Brief } from '../../../briefs/brief-schema.ts'
+} from '../../../design/briefs/brief.ts'
+import type { Brief } from '../../../design/briefs/brief-schema.ts'
 import { type DayResult, isUndecided } from '../../../design/explaining/day-result.ts'
 import { type DayExplanation, type ExampleExplanation, explainDay } from '../../../design/explaining/explain-day.ts'
 import { judgeDesign, resultTitlesOf } from '../../../design/judge-design.ts'

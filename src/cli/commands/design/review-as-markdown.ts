@@ -1,7 +1,12 @@
-import { describeKeptPromises, MODEL_CAVEAT } from '../../../briefs/own-design/review-design.ts'
-import { caveatsOf, describeVerdict, describeWait, refusalsIn } from '../../../briefs/own-design/summarise-review.ts'
-import { OUTAGE_ADVICE, type ToldFinding, type ToldRemedy } from '../../../briefs/own-design/tell-findings.ts'
 import { type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { describeKeptPromises, MODEL_CAVEAT } from '../../../design/briefs/own-design/review-design.ts'
+import {
+  caveatsOf,
+  describeVerdict,
+  describeWait,
+  refusalsIn,
+} from '../../../design/briefs/own-design/summarise-review.ts'
+import { OUTAGE_ADVICE, type ToldFinding, type ToldRemedy } from '../../../design/briefs/own-design/tell-findings.ts'
 import { assumptionsOf, defaultsOf } from '../../../design/explaining/assumptions.ts'
 import type { ExplainedShare } from '../../../design/explaining/day-result.ts'
 import { describeRule } from '../../../design/explaining/describe-rule.ts'

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises'
-import { findRemedies, type Remedy } from '../../../briefs/own-design/find-remedies.ts'
-import { describeHarm, type Finding, findingsOf, titleOf } from '../../../briefs/own-design/findings.ts'
-import type { OwnDesign } from '../../../briefs/own-design/own-design.ts'
-import { readOwnDesign } from '../../../briefs/own-design/read-own-design.ts'
+import { findRemedies, type Remedy } from '../../../design/briefs/own-design/find-remedies.ts'
+import { describeHarm, type Finding, findingsOf, titleOf } from '../../../design/briefs/own-design/findings.ts'
+import type { OwnDesign } from '../../../design/briefs/own-design/own-design.ts'
+import { readOwnDesign } from '../../../design/briefs/own-design/read-own-design.ts'
 import {
   boundsOf,
   dayIdsOf,
@@ -12,10 +12,10 @@ import {
   type ReviewedDay,
   reviewFurther,
   untestedPromisesOf,
-} from '../../../briefs/own-design/review-design.ts'
-import { caveatsOf, describeScaling } from '../../../briefs/own-design/summarise-review.ts'
-import { tellFindings } from '../../../briefs/own-design/tell-findings.ts'
-import { watchDesign } from '../../../briefs/own-design/watch-design.ts'
+} from '../../../design/briefs/own-design/review-design.ts'
+import { caveatsOf, describeScaling } from '../../../design/briefs/own-design/summarise-review.ts'
+import { tellFindings } from '../../../design/briefs/own-design/tell-findings.ts'
+import { watchDesign } from '../../../design/briefs/own-design/watch-design.ts'
 import { shortestFaultOf } from '../../../design/explaining/describe-long-faults.ts'
 import { explainDay, explainExample } from '../../../design/explaining/explain-day.ts'
 import { type Needs, needsOf } from '../../../design/judging/needs.ts'

@@ -2,6 +2,8 @@ import { dirname } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { exerciseIn } from '../../../course/exercises/exercise-in-language.ts'
 import { type Language, languageOfFile } from '../../../course/exercises/language.ts'
+import { configDirectory } from '../../../course/progress/config-directory.ts'
+import { recordRecentExerciseFolders } from '../../../course/progress/exercise-folders.ts'
 import { canonicalFolderPath } from '../../../exercise/find-edited-solution.ts'
 import { findPythonProblem } from '../../../exercise/python/find-python.ts'
 import { hasOutdatedInstructions } from '../../../exercise/task-comment.ts'
@@ -11,8 +13,6 @@ import {
   prepareWorkspace,
   tryReadSolutionText,
 } from '../../../exercise/workspace.ts'
-import { configDirectory } from '../../../progress/config-directory.ts'
-import { recordRecentExerciseFolders } from '../../../progress/exercise-folders.ts'
 import { languageToContinueIn, rememberedLanguage, resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
 import { lessonsOption, pathArgument } from '../../command-lines.ts'
 import type { CommandContext } from '../../context.ts'

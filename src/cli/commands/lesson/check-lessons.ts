@@ -1,5 +1,5 @@
-import { coursePartsToCheck } from '../../../authoring/check-course.ts'
-import type { CoursePart } from '../../../authoring/course-part.ts'
+import { coursePartsToCheck } from '../../../course/authoring/check-course.ts'
+import type { CoursePart } from '../../../course/authoring/course-part.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { createLabEvaluator, type LabEvaluator } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'

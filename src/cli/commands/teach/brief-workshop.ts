@@ -1,3 +1,4 @@
+import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import {
   type Challenge,
   type Choices,
@@ -10,13 +11,12 @@ import {
   liftedSayingsOf,
   offeredDecisions,
   sayingsOf,
-} from '../../../briefs/brief.ts'
-import type { Brief } from '../../../briefs/brief-schema.ts'
-import { labelOfChoice } from '../../../briefs/open/positions.ts'
-import { ROW_LABELS } from '../../../briefs/open/subject.ts'
+} from '../../../design/briefs/brief.ts'
+import type { Brief } from '../../../design/briefs/brief-schema.ts'
+import { labelOfChoice } from '../../../design/briefs/open/positions.ts'
+import { ROW_LABELS } from '../../../design/briefs/open/subject.ts'
 import { describeAimedFaults, describeDay, describeLoad } from '../../../design/explaining/facts.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
-import { WORKSHOP_PLANNING_MINUTES } from '../../../workshop/times.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { UsageError } from '../../usage-error.ts'

@@ -2,15 +2,15 @@ import { mainPathWithoutPuzzle, recapOfShownPages } from '../../../course/lesson
 import { headingOf } from '../../../course/lesson/heading.ts'
 import { type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { isToRememberPage } from '../../../course/lesson/to-remember-page.ts'
-import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
-import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import {
   incidentNumbersOnPagesOf,
   type LessonOrPuzzleActivity,
   type WorkshopActivity,
-} from '../../../workshop/activities.ts'
-import { pairTurnsOf } from '../../../workshop/pair-turns.ts'
-import type { WorkshopPlan } from '../../../workshop/schedule.ts'
+} from '../../../course/workshop/activities.ts'
+import { pairTurnsOf } from '../../../course/workshop/pair-turns.ts'
+import type { WorkshopPlan } from '../../../course/workshop/schedule.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
+import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { version } from '../../version.ts'
 import { renderReviewSheet } from './review-sheet.ts'
 import type { SheetFormat } from './sheet-format.ts'

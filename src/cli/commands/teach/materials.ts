@@ -1,9 +1,9 @@
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Course } from '../../../course/catalogue/course-content.ts'
+import { pathOfCourseArgument } from '../../../course/loading/resolve-chosen-course.ts'
+import { splitOffSelectionSuffix } from '../../../course/workshop/split-selection.ts'
 import { findFile } from '../../../files/list-files.ts'
-import { pathOfCourseArgument } from '../../../loading/resolve-chosen-course.ts'
-import { splitOffSelectionSuffix } from '../../../workshop/split-selection.ts'
 import { pathArgument } from '../../command-lines.ts'
 import { isTrackRouteOrLesson } from '../../names.ts'
 

@@ -1,9 +1,7 @@
 import { isQuickPage } from '../../../course/lesson/core-pages.ts'
 import { numberedPages } from '../../../course/lesson/counted-pages.ts'
-import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
-import { formatCount } from '../../../engine/kernel/plural.ts'
-import { totalMinutes } from '../../../workshop/activities.ts'
-import { MIN_MINUTES_FOR_CASES } from '../../../workshop/plan.ts'
+import { totalMinutes } from '../../../course/workshop/activities.ts'
+import { MIN_MINUTES_FOR_CASES } from '../../../course/workshop/plan.ts'
 import {
   minutesForAllOf,
   quizInReserveOf,
@@ -11,8 +9,10 @@ import {
   type ScheduledActivity,
   shortestWorkshopWithReserve,
   type WorkshopPlan,
-} from '../../../workshop/schedule.ts'
-import { WORKSHOP_PLANNING_MINUTES } from '../../../workshop/times.ts'
+} from '../../../course/workshop/schedule.ts'
+import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { describeSpareTime } from './running-late.ts'
 import {

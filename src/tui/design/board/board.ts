@@ -1,4 +1,4 @@
-import { type Challenge, formatChoices, isOpen } from '../../../briefs/brief.ts'
+import { type Challenge, formatChoices, isOpen } from '../../../design/briefs/brief.ts'
 import { memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
 import type { ScreenContext } from '../../screen/context.ts'
 import { onDesignKey } from '../design-keys.ts'

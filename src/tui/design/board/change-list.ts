@@ -1,9 +1,9 @@
 // The changes of the selected step or part, and what the selected one means.
 
-import { chosenValue, costOf, idleChoicesOf } from '../../../briefs/brief.ts'
-import type { Decision } from '../../../briefs/brief-schema.ts'
-import { labelOfChoice } from '../../../briefs/open/positions.ts'
-import { ROW_LABELS, type Row } from '../../../briefs/open/subject.ts'
+import { chosenValue, costOf, idleChoicesOf } from '../../../design/briefs/brief.ts'
+import type { Decision } from '../../../design/briefs/brief-schema.ts'
+import { labelOfChoice } from '../../../design/briefs/open/positions.ts'
+import { ROW_LABELS, type Row } from '../../../design/briefs/open/subject.ts'
 import { describePartInFull } from '../../../design/explaining/facts.ts'
 import type { Plan, Step } from '../../../design/reading/plan.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'

@@ -10,8 +10,8 @@ import {
   labelOfValue,
   offeredDecisions,
   pricesOf,
-} from '../../../briefs/brief.ts'
-import type { Decision } from '../../../briefs/brief-schema.ts'
+} from '../../../design/briefs/brief.ts'
+import type { Decision } from '../../../design/briefs/brief-schema.ts'
 import { withDifferencesMarked } from '../../../design/pictures/differences.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import { designErrorsOf } from '../../../design/reading/validate-design.ts'

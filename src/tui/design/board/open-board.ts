@@ -1,6 +1,6 @@
 // The diagram above the list of steps and parts, the changes of the selected one, and the week. Where only two of
 // these fit side by side, the changes take the place of the list, so that the results stay in sight.
-import { STEP_ROWS } from '../../../briefs/open/subject.ts'
+import { STEP_ROWS } from '../../../design/briefs/open/subject.ts'
 import { blankLine, joinColumns, type Line } from '../../line.ts'
 import { joinWithBlankRows } from '../../prose/line-blocks.ts'
 import type { ScreenContext } from '../../screen/context.ts'

@@ -1,7 +1,7 @@
 // The steps and the parts of an open brief's design, as it is now.
 
-import type { Brief } from '../../../briefs/brief-schema.ts'
-import { type Subject, stepIdOf } from '../../../briefs/open/subject.ts'
+import type { Brief } from '../../../design/briefs/brief-schema.ts'
+import { type Subject, stepIdOf } from '../../../design/briefs/open/subject.ts'
 import { describePart } from '../../../design/explaining/facts.ts'
 import type { Part, Plan, Step } from '../../../design/reading/plan.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'

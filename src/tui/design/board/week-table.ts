@@ -1,4 +1,4 @@
-import { costOf, isOpen } from '../../../briefs/brief.ts'
+import { costOf, isOpen } from '../../../design/briefs/brief.ts'
 import { type DayResult, isUndecided } from '../../../design/explaining/day-result.ts'
 import { resultTitlesOf, SEEDS } from '../../../design/judge-design.ts'
 import type { Share } from '../../../design/judging/shares.ts'

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { loadLabDefinition } from '../../../../src/course/loading/load-lab.ts'
 import { parseKnobSettings } from '../../../../src/engine/lab/language/knob-text.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
@@ -8,7 +9,6 @@ import { runLab } from '../../../../src/engine/lab/runner/run-lab.ts'
 import type { StoryLine } from '../../../../src/engine/lab/story/story.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { protocolsByName } from '../../../../src/engine/protocols/registry.ts'
-import { loadLabDefinition } from '../../../../src/loading/load-lab.ts'
 
 /** The story of a run of a lesson's lab. */
 const storyOf = (lesson: string, script: string, knobs = '', { keys = {}, story = {} } = {}): readonly StoryLine[] => {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { loadLabDefinition } from '../../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../../src/engine/lab/language/condition-text.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { runLab } from '../../../../src/engine/lab/runner/run-lab.ts'
 import { puzzleErrors } from '../../../../src/engine/lab/tasks/check-puzzle.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { isPermanentlyFalse } from '../../../../src/engine/lab/tasks/unreachable-goal.ts'
-import { loadLabDefinition } from '../../../../src/loading/load-lab.ts'
 
 const read = file =>
   loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabEvaluator())

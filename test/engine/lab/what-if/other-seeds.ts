@@ -1,4 +1,4 @@
-import { questionErrors } from '../../../../src/authoring/check-what-ifs.ts'
+import { questionErrors } from '../../../../src/course/authoring/check-what-ifs.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { isGoalReached } from '../../../../src/engine/lab/tasks/goal-parts.ts'
 import { optionHoldsIn } from '../../../../src/engine/lab/tasks/prediction.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { whatIfErrors } from '../../../../src/authoring/check-what-ifs.ts'
+import { whatIfErrors } from '../../../../src/course/authoring/check-what-ifs.ts'
 import { expectedPageAt } from '../../../../src/course/play/expected-run.ts'
 import { expectedBaselineOf } from '../../../../src/course/play/page-baseline.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'

@@ -1,0 +1,40 @@
+import type { Stats } from 'node:fs'
+import { relative, sep } from 'node:path'
+import { watchFiles } from '../../files/watch-files.ts'
+import type { Course } from '../catalogue/course-content.ts'
+import { baseFilesIn } from './lab-bases.ts'
+
+/** Reloading waits because some editors truncate a file before writing it, and many write several files per save. */
+const DEBOUNCE_MS = 100
+/** A source file outside `exercises/ID/` may be the solution of a learner who works in the course folder. */
+const CONTENT_FILE = /\.(md|ya?ml)$|^exercises\/[^/]+\/[^/]+\.(ts|py)$/i
+/** Hidden names include editors' lock files, such as `.#lab.yaml`. */
+const FOREIGN_NAME = /(^|\/)(\.[^./]|node_modules(\/|$))/
+
+/** Watches until the process ends. After each change, `listener` gets the reloaded course or the loading error. */
+export type CourseWatcher = (listener: (result: Course | Error) => void) => void
+
+/** `folder` may also be a workshop's file. Watching does not keep the process alive. */
+export const createCourseFolderWatcher = async (folder: string, read: () => Course): Promise<CourseWatcher> => {
+  const ignored = (path: string, stats?: Stats): boolean => {
+    const name = relative(folder, path).replaceAll(sep, '/')
+    return FOREIGN_NAME.test(name) || (stats?.isFile() === true && name !== '' && !CONTENT_FILE.test(name))
+  }
+  // The files of a lesson are two folders down. A lab may build on a file that is elsewhere.
+  const watcher = await watchFiles([folder, ...baseFilesIn(folder)], { ignored, depth: 2, persistent: false })
+  return listener => {
+    const reload = (): void => {
+      try {
+        listener(read())
+      } catch (error) {
+        listener(error instanceof Error ? error : new Error(String(error)))
+      }
+      watcher.add([...baseFilesIn(folder)])
+    }
+    let debounceTimer: NodeJS.Timeout | undefined
+    watcher.on('all', () => {
+      clearTimeout(debounceTimer)
+      debounceTimer = setTimeout(reload, DEBOUNCE_MS).unref()
+    })
+  }
+}

@@ -1,0 +1,124 @@
+import { basename, dirname, join } from 'node:path'
+import { fieldsOf } from '../../engine/kernel/fields-of.ts'
+import { createLabEvaluator } from '../../engine/lab/tasks/lab-evaluator.ts'
+import { ContentError } from '../../files/content-error.ts'
+import { findFile, hasExtension } from '../../files/list-files.ts'
+import { allChapters, allLessons, lessonsAndChapters } from '../catalogue/course.ts'
+import type { Course } from '../catalogue/course-content.ts'
+import { exerciseDefinitionFolders } from '../exercises/read-exercise.ts'
+import { splitFrontMatter } from '../lesson/front-matter.ts'
+import { formerOf } from '../migrations/former-course.ts'
+import { formerCourseOf } from '../migrations/former-course-of.ts'
+import { explainingPagesOf } from '../quiz/explaining-pages.ts'
+import { excerptForRouteStop, findRoute, isStory, type Route } from '../route/route.ts'
+import type { ChosenCourse } from '../workshop/chosen-course.ts'
+import {
+  courseWithOnlyLessons,
+  narrowCourseToSelection,
+  withExercisesOfUnknownLessonsAtEnd,
+} from '../workshop/chosen-course.ts'
+import { splitOffSelectionSuffix } from '../workshop/split-selection.ts'
+import { standInCasesOf } from '../workshop/stand-in-cases.ts'
+import { courseOfStory } from '../workshop/story-course.ts'
+import { quoteIfSpaced, readWorkshop } from '../workshop/workshop-file.ts'
+import {
+  loadCourseFolder,
+  readCourseWideContent,
+  readLessonFiles,
+  validateLessonReferences,
+} from './load-course-folder.ts'
+import { loadLesson } from './load-lesson.ts'
+
+/** The folder can be anywhere, so the id comes from `id:` in lesson.md, not from the path. */
+const readSingleLesson = (folder: string, course: Course): Course => {
+  const files = readLessonFiles('', folder, course.bundled ?? course)
+  const { id } = fieldsOf(splitFrontMatter(files.lesson).head.value)
+  const lesson = loadLesson({ ...files, id: typeof id === 'string' ? id : '' }, createLabEvaluator())
+  const courseFolder = join(folder, '..', '..')
+  const shared = readCourseWideContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
+  validateLessonReferences(lesson, files, shared)
+  const index = { ...course.index, misconceptions: shared.misconceptions, explainingPages: explainingPagesOf([lesson]) }
+  const former = () => formerCourseOf([lesson], formerOf(course))
+  return courseWithOnlyLessons({ ...course, index, former, glossary: () => shared.glossary }, 'Your lesson', [lesson])
+}
+
+/** A course without lessons becomes a workshop made of all its exercises, or else of its chapters. */
+const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
+  const course = withExercisesOfUnknownLessonsAtEnd(loadCourseFolder(folder, createLabEvaluator(), { bundled }))
+  if (allLessons(course.index).length > 0) return course
+  const { routes, exercises, chapterGroups: [group] = [] } = course.index
+  if (group !== undefined && exercises.length === 0) {
+    if (routes[0] !== undefined)
+      throw new ContentError(
+        { file: folder },
+        `this course has only chapters, which learn and teach open by the name of their story; run netsplit --lessons ${quoteIfSpaced(folder)} teach ${routes[0].id}`,
+      )
+    const chapters = allChapters(course.index).map(({ id }) => course.lesson(id))
+    return { ...courseWithOnlyLessons(course, group.title, chapters), hasFixedSequence: true }
+  }
+  return { ...course, title: 'Your exercises', hasFixedSequence: true, listedExercises: course.index.exercises }
+}
+
+/** Drops a suffix such as `:1-3`. For a lesson.md or course.yaml, the path is that of its folder. */
+export const pathOfCourseArgument = (argument: string): string => {
+  const { base } = splitOffSelectionSuffix(argument)
+  return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base
+}
+
+/**
+ * A short workshop may stop early but must not skip pages, because the text that a route adds to a page assumes that
+ * the earlier pages were read.
+ */
+const routeCourse = (route: Route, course: Course): ChosenCourse => {
+  const { title, stops } = route
+  // The lessons that go deeper are not part of the workshop.
+  const lessons = stops.map(stop => ({ ...excerptForRouteStop(stop, course.lesson(stop.lesson)), deeper: [] }))
+  if (isStory(route)) return courseOfStory(route, lessons, course)
+  const standInCases = standInCasesOf(
+    course.index,
+    stops.map(({ lesson }) => lesson),
+  )
+  return {
+    ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [], standInCases } }, title, lessons),
+    title,
+    hasFixedSequence: true,
+  }
+}
+
+const namedCourse = (name: string, course: Course): ChosenCourse => {
+  const track = course.index.tracks.find(({ id }) => id === name)
+  if (track !== undefined) {
+    const standInCases = standInCasesOf(
+      course.index,
+      track.lessons.map(({ id }) => id),
+    )
+    const index = { ...course.index, tracks: [track], chapterGroups: [], routes: [], standInCases }
+    return withExercisesOfUnknownLessonsAtEnd({ ...course, index }, course)
+  }
+  const route = findRoute(course.index, name)
+  if (route !== undefined) return routeCourse(route, course)
+  const lesson = lessonsAndChapters(course.index).find(({ id }) => id === name)
+  if (lesson !== undefined)
+    return withExercisesOfUnknownLessonsAtEnd(
+      courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]),
+      course,
+    )
+  const path = pathOfCourseArgument(name)
+  if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
+  if (findFile(path, 'lesson.md')) return readSingleLesson(path, course)
+  if (findFile(path, 'course.yaml') || exerciseDefinitionFolders(path).length > 0) return readOwnCourse(path, course)
+  throw new ContentError(
+    { file: name },
+    'this is not a lesson; name a lesson.md, its folder, or the YAML file of a workshop',
+  )
+}
+
+/**
+ * `argument` is the id of a track, route or lesson, or the path of a workshop file, lesson or course. A suffix narrows
+ * the result: `fallacies:1-3` is the first three lessons of that track.
+ */
+export const resolveChosenCourse = (argument: string, fullCourse: Course): ChosenCourse => {
+  const { base, selection } = splitOffSelectionSuffix(argument)
+  const baseCourse = namedCourse(base, fullCourse)
+  return selection === undefined ? baseCourse : narrowCourseToSelection(baseCourse, selection, argument)
+}

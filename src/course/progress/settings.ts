@@ -1,0 +1,188 @@
+import { join } from 'node:path'
+import type { FuncKeywordDefinition } from 'ajv'
+import type Conf from 'conf'
+import type { Options, Schema } from 'conf'
+import { isLikelyTypo } from '../../engine/kernel/suggestion.ts'
+import { readCache, writeCache } from '../../files/cache.ts'
+import { hasJsonComments, parseJsonWithComments } from '../../files/json-with-comments.ts'
+import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
+import { LANGUAGE_IDS, type Language } from '../exercises/language.ts'
+
+/** The fields of `settings.json`, which may be edited by hand. */
+export interface UserSettings {
+  /** A multiple of the speed at which a lab plays by default. */
+  readonly speed: number
+  /** The language of new exercise files (default TypeScript). */
+  readonly language?: Language
+  readonly theme: {
+    /** Set a flag to false to turn that feature off even if the terminal supports it. */
+    readonly colour: boolean
+    readonly unicode: boolean
+    /** If absent, the terminal is asked. */
+    readonly background?: 'light' | 'dark'
+  }
+}
+
+export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: true, unicode: true } }
+
+/** The value has to match `schema`, which `rule` says in words. Otherwise `fallback` takes its place. */
+const setting = (rule: string, schema: object, fallback?: unknown): object => ({
+  default: fallback,
+  if: schema,
+  else: { invalid: { rule, fallback } },
+})
+
+/** Without this keyword, conf would refuse the whole file for one invalid value. */
+const invalidKeyword = (mistakes: Set<string>): FuncKeywordDefinition => ({
+  keyword: 'invalid',
+  modifying: true,
+  compile:
+    ({ rule, fallback }) =>
+    (_value, place) => {
+      mistakes.add(`"${place!.parentDataProperty}" must be ${rule}`)
+      place!.parentData[place!.parentDataProperty] = fallback
+      return true
+    },
+})
+
+const { speed, theme } = DEFAULT_USER_SETTINGS
+
+const THEME_SCHEMA = {
+  colour: setting('true or false', { type: 'boolean' }, theme.colour),
+  unicode: setting('true or false', { type: 'boolean' }, theme.unicode),
+  background: setting('"light", "dark" or "auto"', { enum: ['light', 'dark', 'auto'] }),
+}
+
+const SCHEMA = {
+  speed: setting('a number above 0', { type: 'number', exclusiveMinimum: 0 }, speed),
+  theme: { ...setting('an object', { type: 'object' }, theme), properties: THEME_SCHEMA },
+  language: setting('"typescript" or "python"', { enum: LANGUAGE_IDS }),
+} satisfies Schema<UncheckedObject>
+
+/** Checking the schema itself would take longer than all the rest. */
+const AJV_OPTIONS = { meta: false, validateSchema: false, strictTypes: false, removeAdditional: 'all' } as const
+
+interface CheckedSettings {
+  readonly settings: UserSettings
+  readonly mistakes: readonly string[]
+}
+
+const checkSettings = async (directory: string, text: string): Promise<CheckedSettings> => {
+  const mistakes = new Set<string>()
+  const ajvOptions = { ...AJV_OPTIONS, keywords: [invalidKeyword(mistakes)] }
+  const { store } = await openConf(directory, { schema: SCHEMA, ajvOptions, deserialize: () => parseJsonObject(text) })
+  if (isRecord(store.theme) && store.theme.background === 'auto') Reflect.deleteProperty(store.theme, 'background')
+  return { settings: store as unknown as UserSettings, mistakes: [...mistakes] }
+}
+
+const CACHE_FILE = 'latest.settings'
+
+/** Loading conf and compiling the schema would add a fifth to every start, so that is done once after each change. */
+const checkSettingsOnce = async (directory: string, text: string): Promise<CheckedSettings> => {
+  const key = JSON.stringify([SCHEMA, text])
+  const cached = JSON.parse(readCache(CACHE_FILE)?.toString() ?? '{}')
+  if (cached.key === key) return cached.checked
+  const checked = await checkSettings(directory, text)
+  writeCache(CACHE_FILE, () => Buffer.from(JSON.stringify({ key, checked })), 1)
+  return checked
+}
+
+/** Uses the default for whatever is missing or invalid, and calls `report` if anything is ignored. */
+export const readUserSettings = async (directory: string, report?: (notice: string) => void): Promise<UserSettings> => {
+  const path = pathOf(directory)
+  try {
+    const text = readText(path)
+    // Without a file, conf would create the folder.
+    if (text === '') return DEFAULT_USER_SETTINGS
+    const { settings, mistakes } = await checkSettingsOnce(directory, text)
+    if (mistakes.length > 0) report?.(`In ${path}, ${mistakes.join(' and ')}; the default is used instead.`)
+    const strays = describeStrayMembers(parseJsonObject(text))
+    if (strays.length > 0) report?.(`In ${path}, ${strays.join(', and ')}.`)
+    return settings
+  } catch (error) {
+    if (!(error instanceof UnreadableFileError)) throw error
+    report?.(`The default settings are used: ${path} ${error.message}.`)
+    return DEFAULT_USER_SETTINGS
+  }
+}
+
+interface SettingsSaveFailure {
+  readonly message: string
+  /** False if the user has been asked to edit the file, because a retry could then overwrite their edit. */
+  readonly isRetryable: boolean
+}
+
+/**
+ * Preserves unknown fields, and never overwrites a file that is unreadable or has comments. Null means success.
+ *
+ * Callers should first check that `directory` responds. Otherwise the screen may freeze, because the `conf` package
+ * writes synchronously.
+ */
+const editSettings = async (
+  directory: string,
+  edit: (conf: Conf<UncheckedObject>) => void,
+): Promise<SettingsSaveFailure | null> => {
+  const path = pathOf(directory)
+  const failure = (problem: string, isRetryable: boolean): SettingsSaveFailure => ({
+    message: `This setting is not saved: ${path} ${problem}.`,
+    isRetryable,
+  })
+  try {
+    const text = readText(path)
+    // Parse only to throw on invalid JSON. That error is more urgent than the warning about comments below.
+    parseJsonObject(text)
+    if (hasJsonComments(text)) return failure('would lose its comments; change it there', false)
+    // Without the schema, so that a mistyped value stays for the user to correct.
+    edit(await openConf(directory, { defaults: { ...DEFAULT_USER_SETTINGS } }))
+    return null
+  } catch (error) {
+    if (error instanceof UnreadableFileError) return failure(error.message, false)
+    return failure(`cannot be written (${systemErrorCode(error) || String(error)})`, true)
+  }
+}
+
+export const saveSpeed = (directory: string, speed: number): Promise<SettingsSaveFailure | null> =>
+  editSettings(directory, conf => conf.set('speed', speed))
+
+export const saveExerciseLanguage = (directory: string, language: Language): Promise<SettingsSaveFailure | null> =>
+  editSettings(directory, conf => conf.set('language', language))
+
+type UncheckedObject = { readonly [name: string]: unknown }
+
+const pathOf = (directory: string): string => join(directory, 'settings.json')
+
+/** Far more than any real settings file needs. */
+const MAX_FILE_BYTES = 2 ** 20
+
+const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, MAX_FILE_BYTES) ?? Buffer.alloc(0))
+
+const openConf = async (directory: string, options: Options<UncheckedObject>): Promise<Conf<UncheckedObject>> => {
+  const { default: Conf } = await import('conf')
+  // conf's own text is of no use, because it assumes UTF-8.
+  const deserialize = (): UncheckedObject => parseJsonObject(readText(pathOf(directory)))
+  return new Conf({ cwd: directory, configName: 'settings', deserialize, ...options })
+}
+
+const parseJsonObject = (text: string): UncheckedObject => {
+  const value = parseJsonWithComments(text) ?? {}
+  if (!isRecord(value)) throw new UnreadableFileError('is not a JSON object; correct it or delete the file')
+  return value
+}
+
+const THEME_MEMBERS = Object.keys(THEME_SCHEMA)
+const TOP_MEMBERS = Object.keys(SCHEMA)
+
+/** Those that are misspelt or misplaced. Any other unknown member may be a note, or belong to a later release. */
+const describeStrayMembers = (file: UncheckedObject): readonly string[] => {
+  const describe = (members: unknown, known: readonly string[], elsewhere: string): readonly string[] =>
+    Object.keys(isRecord(members) ? members : {}).flatMap(name => {
+      const meant = [...TOP_MEMBERS, ...THEME_MEMBERS].find(setting => isLikelyTypo(name, setting))
+      if (meant === undefined || known.includes(name)) return []
+      const spelling = name === meant ? 'it belongs' : `write "${meant}"`
+      return `"${name}" is ignored (${spelling}${known.includes(meant) ? '' : ` ${elsewhere}`})`
+    })
+  return [...describe(file, TOP_MEMBERS, 'inside "theme"'), ...describe(file.theme, THEME_MEMBERS, 'outside "theme"')]
+}
+
+const isRecord = (value: unknown): value is UncheckedObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

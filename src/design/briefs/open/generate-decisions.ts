@@ -1,0 +1,127 @@
+// Runs when a brief is read, which for the bundled course is during the build.
+
+import { LabError } from '../../../engine/lab/definition/lab-error.ts'
+import { applyChanges } from '../../changing/apply-changes.ts'
+import { resolveParts } from '../../reading/resolve-parts.ts'
+import { planOf } from '../../reading/resolve-plan.ts'
+import type { Design, PartDefinition } from '../../reading/schema.ts'
+import { designErrorsOf, errorIf, nameErrors, throwFirst } from '../../reading/validate-design.ts'
+import { allWrittenSteps } from '../../reading/written-steps.ts'
+import type { Brief, Decision } from '../brief-schema.ts'
+import type { Offer } from './offer-schema.ts'
+import { partOptionsOf } from './part-options.ts'
+import { addedPartsOf, stepOptionsOf } from './step-options.ts'
+import {
+  decisionIdOf,
+  type Option,
+  type Refusal,
+  ROW_LABELS,
+  type Row,
+  type RowKind,
+  type Subject,
+  stepIdOf,
+  stepLabelOf,
+} from './subject.ts'
+
+const validate = (design: Design, offer: Offer): void => {
+  throwFirst(designErrorsOf(design).map(({ path, message }) => new LabError(['design', ...path], message)))
+  const steps = allWrittenSteps(design)
+  const [stepIds, parts] = [steps.map(stepIdOf), Object.keys(design.parts)]
+  const added = steps.flatMap(step => Object.keys(addedPartsOf(design, step, offer)))
+  throwFirst([
+    ...steps.flatMap((step, index) => {
+      const { definition, verb, at, path } = step
+      const id = stepIdOf(step)
+      return [
+        ...errorIf(
+          at === '' || definition.otherwise || (verb === 'enqueue' && !definition.steps),
+          ['design', ...path],
+          'an open brief has plain lists of steps; leave out "parallel", "transaction" and "otherwise", and give each "enqueue" its "steps".',
+        ),
+        ...errorIf(
+          stepIds.indexOf(id) < index || [...parts, ...added].includes(id),
+          ['design', ...path],
+          `another step or a part goes by "${id}" too, so their decisions would have one name; rename one of them.`,
+        ),
+      ]
+    }),
+    ...parts.flatMap(name =>
+      errorIf(added.includes(name), ['design', 'parts', name], `a change adds a part "${name}"; rename this one.`),
+    ),
+    ...Object.keys(offer.undos).flatMap(id => nameErrors('step', id, stepIds, ['changes', 'undos', id])),
+    ...offer.fixed.flatMap(name => nameErrors('part', name, parts, ['changes', 'fixed'])),
+  ])
+}
+
+/** A default timeout follows the steps within its call, so it would change behind the learner's back. */
+const withDefaultsStated = (design: Design): Design =>
+  applyChanges(
+    design,
+    [...planOf(design).steps.values()]
+      .filter(({ undoes, action }) => undoes === null && action !== 'sequence')
+      .map(({ path, timeoutMs, retries }) => ({ step: path, set: { timeoutMs, retries } })),
+  )
+
+interface Entry extends Omit<Subject, 'rows'> {
+  readonly options: { readonly [kind in RowKind]?: Option | Refusal }
+  readonly onlyWith?: string
+}
+
+const optionsOf = ({ options }: Entry) => Object.entries(options) as [RowKind, Option | Refusal][]
+
+const subjectOf = (entry: Entry): Subject => ({
+  id: entry.id,
+  label: entry.label,
+  sort: entry.sort,
+  rows: optionsOf(entry).map(([kind, option]): Row => {
+    if ('whyNot' in option) return { kind, ...option }
+    const { values, priceTag } = option
+    return { kind, valueIds: values.map(({ id }) => id), ...(priceTag && { priceTag }) }
+  }),
+})
+
+const decisionsOf = (entry: Entry): readonly Decision[] =>
+  optionsOf(entry).flatMap(([kind, option]) => {
+    if ('whyNot' in option) return []
+    const { about, values, start } = option
+    return {
+      id: decisionIdOf(entry.id, kind),
+      label: `${entry.label}: ${ROW_LABELS[kind]}`,
+      about,
+      row: { subject: entry.id, kind },
+      values: values.toSorted((a, b) => Number(b.id === start) - Number(a.id === start)),
+      ...(entry.onlyWith && { onlyWith: entry.onlyWith }),
+    }
+  })
+
+/** Throws LabError. */
+export const generateDecisions = (written: Design, offer: Offer): Pick<Brief, 'design' | 'decisions' | 'subjects'> => {
+  validate(written, offer)
+  const design = withDefaultsStated(written)
+  const steps = allWrittenSteps(design)
+  const parts: Design['parts'] = Object.assign(
+    {},
+    design.parts,
+    ...steps.map(step => addedPartsOf(design, step, offer)),
+  )
+  const entries: readonly Entry[] = [
+    ...steps.map(
+      (step): Entry => ({
+        id: stepIdOf(step),
+        label: stepLabelOf(step),
+        sort: 'step',
+        options: stepOptionsOf(planOf(design), offer, step),
+      }),
+    ),
+    ...[...resolveParts({ ...design, parts }).values()].map(
+      (part): Entry => ({
+        id: part.name,
+        label: part.name,
+        sort: 'part',
+        options: partOptionsOf(part, parts[part.name] as PartDefinition, offer),
+        ...(!Object.hasOwn(design.parts, part.name) && { onlyWith: part.name }),
+      }),
+    ),
+  ]
+  return { design, decisions: entries.flatMap(decisionsOf), subjects: entries.map(subjectOf) }
+}

@@ -1,0 +1,98 @@
+// The design that the choices of an open brief make. Any choices make a legal one: a change that cannot be made in
+// the company of the others is left out, with its reason.
+
+import { fieldsOf } from '../../../engine/kernel/fields-of.ts'
+import { LabError } from '../../../engine/lab/definition/lab-error.ts'
+import { capitalise } from '../../../engine/lab/story/sentence.ts'
+import { applyChanges, type Change } from '../../changing/apply-changes.ts'
+import type { Design } from '../../reading/schema.ts'
+import { designErrorsOf } from '../../reading/validate-design.ts'
+import { allWrittenSteps, CALL_OPTIONS, type WrittenStep } from '../../reading/written-steps.ts'
+import type { Decision } from '../brief-schema.ts'
+import { type RowKind, stepIdOf } from './subject.ts'
+
+/** A decision that does not have its first value. */
+export interface ChosenChange {
+  readonly id: string
+  readonly row: NonNullable<Decision['row']>
+  readonly changes: readonly Change[]
+}
+
+export interface OpenDesign {
+  readonly design: Design
+  /** Why a decision does nothing in this design, by its id. */
+  readonly idle: ReadonlyMap<string, string>
+}
+
+const changesOf = (chosen: readonly ChosenChange[]): readonly Change[] => chosen.flatMap(({ changes }) => changes)
+
+/**
+ * A step's settings have to be there before a transaction takes them over, and a part's come after the change that
+ * adds it. Steps become jobs in the order in which they run, so that "the rest" includes the later jobs.
+ */
+const inOrder = (original: Design, chosen: readonly ChosenChange[]): readonly ChosenChange[] => {
+  const moved = applyChanges(original, changesOf(chosen.filter(({ row }) => row.kind === 'move')))
+  const stepIds = allWrittenSteps(moved).map(stepIdOf)
+  const rankOf = ({ row: { subject, kind } }: ChosenChange): number => {
+    if (!stepIds.includes(subject)) return stepIds.length
+    return kind === 'when' ? stepIds.indexOf(subject) : -1
+  }
+  return chosen.toSorted((a, b) => rankOf(a) - rankOf(b))
+}
+
+const attempt = (original: Design, chosen: readonly ChosenChange[]): Design | LabError => {
+  try {
+    const design = applyChanges(original, changesOf(chosen))
+    return designErrorsOf(design)[0] ?? design
+  } catch (error) {
+    if (error instanceof LabError) return error
+    throw error
+  }
+}
+
+const whyIdleAtStep = (steps: readonly WrittenStep[], step: WrittenStep, kind: RowKind): string | undefined => {
+  const isCommitted = step.path.at(-2) === 'transaction'
+  const path = isCommitted ? step.path.slice(0, -2) : step.path
+  const next = [...path.slice(0, -1), Number(path.at(-1)) + 1].join()
+  if (kind === 'undo' && !steps.some(other => other.path.join() === next))
+    return 'No step follows this one in its service or job, so nothing can start the undo.'
+  return isCommitted && step.verb === 'enqueue' && (kind === 'timeout' || CALL_OPTIONS.includes(kind))
+    ? 'The job is stored with the write, so only the settings of that step count.'
+    : undefined
+}
+
+/** For a change that can be made, but has nothing to act on. */
+export const whyIdle = (design: Design, { subject, kind }: ChosenChange['row']): string | undefined => {
+  const steps = allWrittenSteps(design)
+  const step = steps.find(each => stepIdOf(each) === subject)
+  if (step) return whyIdleAtStep(steps, step, kind)
+  if (!Object.hasOwn(design.parts, subject)) return `The design has no part "${subject}".`
+  const isSingle = (kind === 'replication' || kind === 'reads') && (fieldsOf(design.parts[subject]).count ?? 1) === 1
+  return isSingle ? 'With one machine, there is no replica.' : undefined
+}
+
+/** Takes the changes one by one, and returns the reasons against those that cannot be made. */
+const conflictsOf = (original: Design, chosen: readonly ChosenChange[]): Map<string, string> => {
+  const conflicts = new Map<string, string>()
+  const accepted: ChosenChange[] = []
+  for (const change of chosen) {
+    const result = attempt(original, [...accepted, change])
+    if (result instanceof LabError) conflicts.set(change.id, capitalise(result.message))
+    else accepted.push(change)
+  }
+  return conflicts
+}
+
+export const openDesignOf = (original: Design, chosen: readonly ChosenChange[]): OpenDesign => {
+  const ordered = inOrder(original, chosen)
+  const whole = attempt(original, ordered)
+  const idle = whole instanceof LabError ? conflictsOf(original, ordered) : new Map<string, string>()
+  const withoutIdle = (): Design =>
+    idle.size === 0 ? (whole as Design) : applyChanges(original, changesOf(ordered.filter(({ id }) => !idle.has(id))))
+  const legal = withoutIdle()
+  for (const { id, row } of ordered) {
+    const reason = idle.get(id) ?? whyIdle(legal, row)
+    if (reason !== undefined) idle.set(id, reason)
+  }
+  return { design: withoutIdle(), idle }
+}

@@ -1,0 +1,30 @@
+// The id of a move refers to the order in which the brief was written. Other steps may have moved since, so the board
+// names a move after where the step ends up.
+import { applyChanges } from '../../changing/apply-changes.ts'
+import { allWrittenSteps } from '../../reading/written-steps.ts'
+import { type Choices, chosenValue, labelOfValue } from '../brief.ts'
+import type { Brief, Decision } from '../brief-schema.ts'
+import { listKeyOf, stepIdOf, stepLabelOf } from './subject.ts'
+
+const positionOf = ({ design, decisions }: Brief, { row }: Decision, choices: Choices) => {
+  const moves = decisions.flatMap(each => (each.row?.kind === 'move' ? (chosenValue(each, choices).changes ?? []) : []))
+  const steps = allWrittenSteps(applyChanges(design, moves))
+  const list = steps.flatMap(step => (stepIdOf(step) === row?.subject ? listKeyOf(step) : []))
+  const siblings = steps.filter(step => list.includes(listKeyOf(step)))
+  const index = siblings.findIndex(step => stepIdOf(step) === row?.subject)
+  const labels = siblings.map(stepLabelOf)
+  return { index, label: index === 0 ? `before ${labels[1]}` : `after ${labels[index - 1]}` }
+}
+
+export const labelOfChoice = (brief: Brief, decision: Decision, choices: Choices): string =>
+  decision.row?.kind === 'move'
+    ? positionOf(brief, decision, choices).label
+    : labelOfValue(chosenValue(decision, choices))
+
+/** One value for each position that the step can get, from the first to the last. The chosen value is among them. */
+export const distinctMovesOf = (brief: Brief, decision: Decision, choices: Choices): readonly string[] => {
+  const ids: string[] = []
+  for (const { id } of [chosenValue(decision, choices), ...decision.values])
+    ids[positionOf(brief, decision, { ...choices, [decision.id]: id }).index] ??= id
+  return Object.values(ids)
+}

@@ -1,0 +1,106 @@
+// Whether the parts, steps and demands of a user's file fit together.
+
+import { fieldsOf } from '../../../engine/kernel/fields-of.ts'
+import type { LabError } from '../../../engine/lab/definition/lab-error.ts'
+import { deriveDays } from '../../faults/derived-days.ts'
+import { CONFIRMED, type DataPromise } from '../../reading/demands.ts'
+import { limitErrorsOf } from '../../reading/limits.ts'
+import type { Plan } from '../../reading/plan.ts'
+import { readsOf, writesOf } from '../../reading/promised-steps.ts'
+import { planOf } from '../../reading/resolve-plan.ts'
+import { promiseErrorsOf } from '../../reading/validate-demands.ts'
+import { designErrorsOf, errorIf, nameErrors, referenceErrorsOf } from '../../reading/validate-design.ts'
+import { allWrittenSteps } from '../../reading/written-steps.ts'
+import type { OwnDesignFile } from './own-design-schema.ts'
+import type { Shape } from './read-shape.ts'
+
+const placeErrorsOf = ({ design, parts, places }: Plan): readonly LabError[] => [
+  ...places.flatMap(place =>
+    errorIf(parts.has(place), ['parts', place], `"${place}" is both a part and a place; rename one of them.`),
+  ),
+  ...[...parts.values()].flatMap(({ name, kind, machines }) => {
+    const empty = design.parts[name]?.in?.[machines.length]
+    const remedy = kind === 'app' || kind === 'database' ? 'raise "count"' : 'give each place a part of its own'
+    return errorIf(empty, ['parts', name, 'in'], `"${name}" has no machine left for ${empty}; ${remedy}.`)
+  }),
+  ...Object.keys(design.distances ?? {}).flatMap(pair =>
+    errorIf(
+      new Set(pair.split('|')).size === 1,
+      ['distances', pair],
+      'this is the same place twice; name two different ones.',
+    ),
+  ),
+]
+
+const ownPromiseErrorsOf = (
+  plan: Plan,
+  promises: readonly DataPromise[],
+  days: readonly string[],
+): readonly LabError[] =>
+  promises.flatMap((promise, index) => {
+    const path = ['promises', index]
+    const errors = promiseErrorsOf(plan, promise, path)
+    const isWritten =
+      errors.length > 0 ||
+      !('freshMs' in promise) ||
+      readsOf(plan, promise).some(read => writesOf(plan, read).length > 0)
+    return [
+      ...errors,
+      ...errorIf(
+        promises.findIndex(({ says }) => says === promise.says) < index,
+        path,
+        'an earlier promise says the same; reword one of them.',
+      ),
+      ...errorIf(
+        !isWritten,
+        path,
+        `nothing writes what "${promise.request}" reads, so it is never out of date; add a request that does.`,
+      ),
+      ...(promise.accepted ?? []).flatMap((day, at) => nameErrors('day', day, days, [...path, 'accepted', at])),
+    ]
+  })
+
+/** As much as can be said about the promises of a design that has no plan. */
+const promiseNameErrorsOf = (file: OwnDesignFile): readonly LabError[] => {
+  const [requests, steps] = [Object.keys(file.requests), allWrittenSteps(file)]
+  return (file.promises ?? []).flatMap(({ request = requests[0] ?? '', ...rule }, index) => {
+    const own = steps.filter(({ path }) => path[1] === request)
+    const names = [...new Set(own.map(({ name }) => name))]
+    const named = Object.entries(rule).flatMap(([key, name]) =>
+      typeof name === 'string' && name !== CONFIRMED && key !== 'says' && key !== 'unless' ? name : [],
+    )
+    if (!requests.includes(request)) return nameErrors('request', request, requests, ['promises', index])
+    return own.every(({ verb }) => verb)
+      ? named.flatMap(name => nameErrors('step', name, names, ['promises', index]))
+      : []
+  })
+}
+
+const fitErrorsOf = ({ file, isWhole }: Shape): readonly LabError[] => {
+  const { parts, requests, served, peak, promises, accepted } = file
+  if (!parts || !requests) return []
+  const dangling = referenceErrorsOf(file)
+  const unknown = Object.keys(fieldsOf(served)).flatMap(name =>
+    nameErrors('request', name, Object.keys(requests), ['served', name]),
+  )
+  if (!isWhole || dangling.length > 0) return [...dangling, ...promiseNameErrorsOf(file), ...unknown]
+  const plan = planOf(file)
+  const titles = deriveDays(plan, peak).map(day => day.title)
+  return [
+    ...designErrorsOf(file),
+    ...limitErrorsOf(plan),
+    ...placeErrorsOf(plan),
+    ...ownPromiseErrorsOf(plan, promises, titles),
+    ...unknown,
+    ...accepted.flatMap((name, index) =>
+      plan.parts.has(name) ? [] : nameErrors('day', name, titles, ['accepted', index]),
+    ),
+  ]
+}
+
+/** Where something has been patched over, a further error may come from the patch. */
+export const errorsOfFile = (shape: Shape): readonly LabError[] => {
+  const isPatched = ({ path }: LabError): boolean =>
+    shape.errors.some(error => path.every((key, index) => key === (error.path[index] ?? key)))
+  return [...shape.errors, ...fitErrorsOf(shape).filter(error => !isPatched(error))]
+}

@@ -1,0 +1,160 @@
+// Checks a file against the schema. Each mistake is noted and then patched over, so that the later checks can run too
+// and all of a file's errors come at once.
+
+import type * as z from 'zod'
+import { fieldsOf, valueAt } from '../../../engine/kernel/fields-of.ts'
+import { joinWithOr } from '../../../engine/kernel/join-words.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
+import { formatSuggestion, isLikelyTypo, sortBySimilarity } from '../../../engine/kernel/suggestion.ts'
+import { type DefinitionPath, LabError } from '../../../engine/lab/definition/lab-error.ts'
+import { describeIssue, knownKeysOf } from '../../../files/yaml-file.ts'
+import { VERBS } from '../../reading/written-steps.ts'
+import { asMeant } from './forgiving-yaml.ts'
+import { type OwnDesignFile, ownDesignSchema } from './own-design-schema.ts'
+
+type Issue = z.core.$ZodIssue
+type Container = { [key: string | number]: unknown }
+
+/** What people call a kind or a key before they have read the manual. */
+const SYNONYMS: { readonly [word: string]: readonly string[] } = {
+  clients: ['client', 'users', 'browser', 'browsers', 'mobile'],
+  balancer: ['nginx', 'haproxy', 'envoy', 'alb', 'elb', 'lb', 'loadbalancer', 'load-balancer', 'proxy', 'ingress'],
+  app: ['service', 'server', 'worker', 'api', 'gateway', 'lambda', 'function', 'microservice', 'consumer'],
+  cache: ['redis', 'valkey', 'memcached', 'cdn', 'varnish'],
+  queue: ['kafka', 'rabbitmq', 'sqs', 'sns', 'nats', 'pubsub', 'topic', 'broker', 'stream'],
+  provider: ['external', 'stripe', 'smtp', 'saas', 'third-party', 's3'],
+  database: ['db', 'postgres', 'postgresql', 'mysql', 'sqlite', 'mongodb', 'mongo', 'dynamodb', 'cassandra', 'store'],
+  asynchronous: ['async'],
+  synchronous: ['sync'],
+  majority: ['raft', 'paxos'],
+  leaderless: ['quorum'],
+  kind: ['type'],
+  count: ['replicas', 'instances', 'machines'],
+  perS: ['rps', 'qps', 'rate', 'load'],
+  takesMs: ['latency', 'latencyms', 'takes'],
+  ttlMs: ['ttl'],
+  otherwise: ['fallback', 'else'],
+  undo: ['compensate', 'compensation', 'rollback'],
+}
+
+const meantBy = (word: string, known: readonly string[]): string | undefined =>
+  known.find(each => lookup(SYNONYMS, each)?.includes(word.toLowerCase())) ??
+  sortBySimilarity(word, known)
+    .slice(0, 1)
+    .find(each => isLikelyTypo(word, each))
+
+const suggest = (word: string, known: readonly string[]): string =>
+  formatSuggestion(meantBy(word, known) ?? word, known)
+
+const RULES = ['once', 'every', 'freshMs', 'seesOwn', 'keeps', 'withinStock']
+const NAME_KEYS: readonly unknown[] = ['to', 'of', 'at', 'from', 'request', ...VERBS, ...RULES]
+
+/** For required keys. A name that stands in is no legal one, so the file does not count as whole. */
+const STAND_INS: Container = { title: '?', perS: 1, stock: 1, freshMs: 1, to: '?', of: '?', at: '?', from: '?' }
+
+/** The values that a union's discriminator can have. */
+const optionsOf = (issue: Issue): readonly unknown[] | undefined =>
+  'options' in issue && Array.isArray(issue.options) ? issue.options : undefined
+
+/** The keys that tell the forms of a step or a promise apart, in the order of those forms. */
+const markersAt = (path: readonly PropertyKey[]): readonly string[] =>
+  typeof path.at(-1) !== 'number' ? [] : path[0] === 'promises' ? RULES : VERBS
+
+/** Of a union, the issues of the form that was meant. */
+const leafIssuesOf = (root: unknown, issues: readonly Issue[], base: readonly PropertyKey[] = []): readonly Issue[] =>
+  issues.flatMap(({ ...issue }) => {
+    issue.path = [...base, ...issue.path]
+    if (issue.code === 'unrecognized_keys') return issue.keys.map(key => ({ ...issue, keys: [key] }))
+    if (issue.code !== 'invalid_union') return issue
+    const markers = markersAt(issue.path)
+    const meant =
+      markers.length > 0
+        ? issue.errors[markers.findIndex(marker => marker in fieldsOf(valueAt(root, issue.path)))]
+        : issue.errors.find(form => form.every(({ code, path }) => code !== 'invalid_type' || path.length > 0))
+    return meant ? leafIssuesOf(root, meant, issue.path) : issue
+  })
+
+/** The word that is not among those allowed here, as a key or as a value. */
+const strangerIn = (
+  root: unknown,
+  issue: Issue,
+): { readonly word: string; readonly known: readonly string[] } | null => {
+  if (issue.code === 'unrecognized_keys') return { word: issue.keys[0] ?? '', known: issue.message.split(' ') }
+  const [word, options] = [valueAt(root, issue.path), issue.code === 'invalid_value' ? issue.values : optionsOf(issue)]
+  return options && typeof word === 'string' ? { word, known: options.map(String) } : null
+}
+
+const errorOf = (root: unknown, issue: Issue): LabError => {
+  const path = issue.path as DefinitionPath
+  const [value, name, stranger] = [valueAt(root, path), path.join('.'), strangerIn(root, issue)]
+  const at = (message: string): LabError => new LabError(path, message)
+  if (stranger) {
+    const message = suggest(stranger.word, stranger.known)
+    if (issue.code !== 'unrecognized_keys') return at(`${name} cannot be "${stranger.word}"; ${message}`)
+    return new LabError([...path, stranger.word], describeIssue({ ...issue, message }))
+  }
+  if (issue.code === 'invalid_type' && Array.isArray(value) && NAME_KEYS.includes(path.at(-1)))
+    return at(`${name} takes one name, not a list; name one, and let an app call the others in its steps`)
+  if (issue.code === 'invalid_type' && typeof value === 'string' && String(path.at(-1)).endsWith('Ms'))
+    return at(`${name} is not a time; write it like 500, 500ms, 2s, 5min or 1h`)
+  if (path.at(-1) === 'kind' && value === undefined)
+    return at(`this part has no "kind"; give it the kind ${joinWithOr(optionsOf(issue)?.map(String) ?? [])}`)
+  if (issue.code !== 'invalid_union' || 'options' in issue) return at(describeIssue(issue))
+  const markers = markersAt(path)
+  if (markers.length === 0)
+    return at(`${name} ${value === undefined ? 'is missing; add it' : 'has the wrong form; see docs/design-files.md'}`)
+  const lack = markers === RULES ? 'this promise has no rule' : 'this step does not say what to do'
+  return at(`${lack}; give it the key ${joinWithOr(markers)}`)
+}
+
+/** Puts the word that was probably meant in the place of a stranger. False if there is none. */
+const respell = (root: unknown, issue: Issue): boolean => {
+  const { word = '', known = [] } = strangerIn(root, issue) ?? {}
+  const meant = meantBy(word, known)
+  if (meant === undefined || meant === word) return false
+  const isKey = issue.code === 'unrecognized_keys'
+  const container = valueAt(root, isKey ? issue.path : issue.path.slice(0, -1)) as Container
+  if (isKey) container[meant] ??= asMeant(container[word], meant)
+  if (isKey) delete container[word]
+  else container[String(issue.path.at(-1))] = meant
+  return true
+}
+
+const patchOver = (root: unknown, issue: Issue): void => {
+  const isStray = issue.code === 'unrecognized_keys'
+  const path = isStray ? [...issue.path, ...issue.keys] : issue.path
+  const [container, key] = [fieldsOf(valueAt(root, path.slice(0, -1))) as Container, String(path.at(-1))]
+  const isEntry = Array.isArray(container) || (path.length === 2 && (path[0] === 'parts' || path[0] === 'requests'))
+  if (['to', 'in', 'accepted'].includes(String(path.at(-2))) && Array.isArray(container)) container[key] = '?'
+  else if (isEntry) container[key] = path[0] === 'requests' && path.length === 2 ? { from: '?' } : {}
+  else if (!isStray && Object.hasOwn(STAND_INS, key)) container[key] = STAND_INS[key]
+  else delete container[key]
+}
+
+export interface Shape {
+  /** With what was probably meant in the place of each mistake, or else without it. */
+  readonly file: OwnDesignFile
+  /** If false, something that the schema requires is missing, and only its names can be checked. */
+  readonly isWhole: boolean
+  readonly errors: readonly LabError[]
+}
+
+const parse = (value: unknown) =>
+  ownDesignSchema.safeParse(value, {
+    error: issue => (issue.code === 'unrecognized_keys' ? knownKeysOf(issue)?.join(' ') : undefined),
+  })
+
+export const readShape = (written: unknown): Shape => {
+  const value = structuredClone(written)
+  const errors: LabError[] = []
+  for (let result = parse(value); !result.success; result = parse(value)) {
+    const issues = leafIssuesOf(value, result.error.issues).map(issue => ({ issue, error: errorOf(value, issue) }))
+    const corrected = issues.filter(({ issue }) => respell(value, issue))
+    errors.push(...(corrected.length > 0 ? corrected : issues).map(({ error }) => error))
+    if (corrected.length > 0) continue
+    for (const { issue } of issues) patchOver(value, issue)
+    break
+  }
+  const { success, data = value } = parse(value)
+  return { file: data as OwnDesignFile, isWhole: success, errors }
+}

@@ -1,0 +1,144 @@
+// The verdict, and what it may hide: a pass is worth only as much as was demanded.
+
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import { formatSeconds } from '../../../engine/kernel/time.ts'
+import { unusedPartsOf } from '../../explaining/assumptions.ts'
+import { isUndecided } from '../../explaining/day-result.ts'
+import { describeBound } from '../../explaining/describe-long-faults.ts'
+import type { Share } from '../../judging/shares.ts'
+import { planOf } from '../../reading/resolve-plan.ts'
+import { MIN_PER_S } from '../../reading/scale-load.ts'
+import { describeWhen, findingsOf, servesTooFew, topicOf } from './findings.ts'
+import type { OwnDesign } from './own-design.ts'
+import { boundsOf, numberOf, type ReviewedDay, untestedPromisesOf } from './review-design.ts'
+
+export const describeVerdict = (own: OwnDesign, days: readonly ReviewedDay[]): string => {
+  const broken = own.promises.filter(promise => days.some(day => day.broken.includes(promise)))
+  const causes = new Set(findingsOf(own, days).flatMap(finding => (finding.kind === 'breach' ? topicOf(finding) : [])))
+  const shortDays = days.filter(servesTooFew)
+  const stuckDays = days.filter(({ result }) => result.recovery?.hasRecovered === false)
+  const undecided = days.filter(({ result }) => isUndecided(result))
+  const piling = days.find(({ result }) => result.backlogs.length > 0)
+  const flaws = [
+    ...(broken.length > 0
+      ? [
+          `breaks ${broken.length} of ${formatCount(own.promises.length, 'promise')}, for ${formatCount(causes.size, 'reason')}`,
+        ]
+      : []),
+    ...(shortDays.length > 0 ? [`serves too few requests on ${shortDays.length} of ${days.length} days`] : []),
+    ...(piling ? [`cannot keep up with its ${piling.id === 'calm' ? 'ordinary' : 'peak'} load`] : []),
+    ...(stuckDays.length > 0 ? [`does not recover ${describeWhen(stuckDays.map(({ id }) => id))}`] : []),
+  ]
+  const open = `${joinWithAnd(undecided.map(({ id }) => id))} could not be decided, because ${undecided.length === 1 ? 'its' : 'their'} work did not end`
+  if (undecided.length > 0)
+    return `${flaws.length === 0 ? 'The design is undecided.' : `The design ${flaws.join('. It also ')}.`} The ${undecided.length === 1 ? 'day' : 'days'} ${open}.`
+  if (flaws.length > 0) return `The design ${flaws.join('. It also ')}.`
+  return untestedPromisesOf(own, days).length > 0
+    ? 'The design is undecided.'
+    : `The design passes all ${days.length} days.`
+}
+
+/** Half as long as a day's fault. */
+const LONG_WAIT_MS = 2000
+const LOW_PERCENT = 80
+
+/** Empty unless a client waited for long. */
+export const describeWait = ({ longestWaitMs }: Share): string =>
+  longestWaitMs < LONG_WAIT_MS ? '' : formatSeconds(longestWaitMs)
+
+export const refusalsIn = ({ soldOut, declined }: Share): readonly string[] => [
+  ...(soldOut > 0 ? [`${soldOut} sold out`] : []),
+  ...(declined > 0 ? [`${declined} declined`] : []),
+]
+
+/** What a design was not asked to do. */
+export const omissionsOf = ({ design, served, promises, accepted }: OwnDesign): readonly string[] => {
+  const unused = unusedPartsOf(planOf(design)).map(({ name }) => name)
+  const low = Object.entries(served).flatMap(([request, percent]) =>
+    percent < LOW_PERCENT ? `${percent} % for ${request}` : [],
+  )
+  return [
+    promises.length === 0 && 'It makes no promises, so nothing was checked about its data.',
+    unused.length > 0 &&
+      `No request reaches ${joinWithAnd(unused)}, so ${unused.length === 1 ? 'its' : 'their'} days test nothing.`,
+    ...promises.map(
+      ({ accepted: risks = [] }, index) =>
+        risks.length > 0 && `You accept that promise ${index + 1} is broken on ${joinWithAnd(risks)}.`,
+    ),
+    low.length > 0 && `The share that has to be served is only ${joinWithAnd(low)}.`,
+    accepted.length > 0 && `On ${formatCount(new Set(accepted).size, 'accepted day')}, no request has to be served.`,
+  ].filter(omission => omission !== false)
+}
+
+/** Empty if the file is run as it is written. */
+export const describeScaling = ({ factor, rare, design }: OwnDesign): readonly string[] =>
+  [
+    factor > 1 &&
+      `The loads are scaled down to 1/${factor}, and the capacities with them, so that each part is as busy as in the file.`,
+    rare.length > 0 &&
+      `A fault could miss a rare request (${joinWithAnd(rare)}), so one is sent each second, with each part about as busy as in the file.`,
+    Object.values(design.requests).some(({ perS }) => perS < MIN_PER_S) &&
+      'Rare requests keep their rate, so a day has few of them. One of each kind is timed to meet the fault.',
+  ].filter(sentence => sentence !== false)
+
+/** Each is counted on the first day that has any. */
+const exemptionsOf = ({ promises }: OwnDesign, days: readonly ReviewedDay[]): readonly string[] =>
+  promises.flatMap((promise, index) => {
+    const counts = days.flatMap(({ id, result }) =>
+      result.exempted.flatMap(each => (each.promise === promise ? { id, count: each.count } : [])),
+    )
+    return counts
+      .slice(0, 1)
+      .map(
+        ({ id, count }) =>
+          `On the day ${id}, promise ${index + 1} exempts ${formatCount(count, `declined ${promise.request}`)} that would break it.`,
+      )
+  })
+
+const describeDeadLetters = (days: readonly ReviewedDay[]): string | false => {
+  const countOn = ({ result }: ReviewedDay): number =>
+    sum(result.shares.flatMap(({ remarks }) => remarks.map(({ kind, count }) => (kind === 'dead-letter' ? count : 0))))
+  const ids = days.filter(day => countOn(day) > 0).map(({ id }) => id)
+  return (
+    ids.length > 0 &&
+    `Jobs end as dead letters ${describeWhen(ids)}, for up to ${formatCount(Math.max(...days.map(countOn)), 'request')} a day.`
+  )
+}
+
+export const describeBounds = (own: OwnDesign, days: readonly ReviewedDay[]): readonly string[] =>
+  boundsOf(days).map(bound => describeBound(own.design, bound, `Promise ${numberOf(own, bound.promise)}`))
+
+/** The omissions, and what counts as served although nobody would be pleased with it. */
+export const caveatsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly string[] => {
+  const queued = days.flatMap(({ result }) => result.queued)
+  const waitsMs = days
+    .filter(({ result }) => result.scenario.day.faults)
+    .map(({ result }) => Math.max(0, ...result.shares.map(share => (share.passes ? share.longestWaitMs : 0))))
+    .filter(ms => ms >= LONG_WAIT_MS)
+  const calm = days.find(({ id }) => id === own.days[0]?.title)?.result.shares ?? []
+  const refused = calm.flatMap(share =>
+    refusalsIn(share).length > 0
+      ? `${formatCount(share.sent, share.request)} include ${joinWithAnd(refusalsIn(share))}`
+      : [],
+  )
+  const degraded = days.filter(({ result }) => result.shares.some(share => share.degraded > 0)).map(({ id }) => id)
+  return [
+    ...describeBounds(own, days),
+    ...untestedPromisesOf(own, days).map(
+      promise =>
+        `Promise ${numberOf(own, promise)} was never tested, because no run came to the case that it is about; check that its steps can succeed, and come in that order.`,
+    ),
+    ...exemptionsOf(own, days),
+    describeDeadLetters(days),
+    ...omissionsOf(own),
+    queued.length > 0 && 'At the peak, jobs pile up for as long as it lasts.',
+    degraded.length > 0 && `Requests that skip a step or use a fallback count as served, ${describeWhen(degraded)}.`,
+    waitsMs.length > 0 &&
+      `On ${formatCount(waitsMs.length, 'day')}, requests count as served after waits of up to ${formatSeconds(Math.max(...waitsMs))}, so a longer fault could make them fail.`,
+    refused.length > 0 &&
+      `On the calm day, ${joinWithAnd(refused)}; these count as served, and skip their later steps.`,
+    ...describeScaling(own),
+  ].filter(caveat => typeof caveat === 'string')
+}

@@ -1,0 +1,52 @@
+// Whether a change spoils something that the design kept, although nobody thought of promising it.
+
+import type { Sliced } from '../../../engine/kernel/sliced.ts'
+import { scenariosAimedAt } from '../../faults/aimed-faults.ts'
+import { probesOf } from '../../faults/aimed-reads.ts'
+import { SEEDS } from '../../judge-design.ts'
+import { countedStepsOf, type Lapse, type Lapses, noteLapses } from '../../judging/lapses.ts'
+import { requestOf } from '../../reading/plan.ts'
+import { planOf } from '../../reading/resolve-plan.ts'
+import { runScenario } from '../../running/run-scenario.ts'
+import { aimedFaultsFor, type OwnDesign } from './own-design.ts'
+
+export function* noteAimedLapses(own: OwnDesign, request: string, lapses: Lapses): Sliced<void> {
+  const plan = planOf(own.design)
+  if (countedStepsOf(requestOf(plan, request)).length === 0) return
+  const demands = { ...own, aimed: aimedFaultsFor(plan, own.promises) }
+  for (const scenario of yield* scenariosAimedAt(plan, demands, request))
+    noteLapses(yield* runScenario(plan, scenario), lapses)
+}
+
+/** The lapses of the design as it is. Its runs are made only as far as a comparison needs them. */
+export class Baseline {
+  readonly #own: OwnDesign
+  readonly #lapses: Lapses = new Map()
+  readonly #done = new Set<string>()
+
+  constructor(own: OwnDesign) {
+    this.#own = own
+  }
+
+  /** Whether the design has this lapse too, with no more provocation. `dayId` is where it was seen. */
+  *has(key: string, { request, provocation, losses }: Lapse, dayId?: string): Sliced<boolean> {
+    const own = this.#own
+    const isKnown = (): boolean => (this.#lapses.get(key)?.provocation ?? Infinity) <= provocation
+    if (!isKnown()) yield* this.#once(request, noteAimedLapses(own, request, this.#lapses))
+    for (const seed of SEEDS)
+      for (const day of own.days.filter(({ title }, index) => index === 0 || [dayId, ...losses].includes(title)))
+        if (!isKnown()) yield* this.#once(`${day.title} ${seed}`, this.#noteDay(day, seed))
+    return isKnown()
+  }
+
+  *#noteDay(day: OwnDesign['days'][number], seed: number): Sliced<void> {
+    const plan = planOf(this.#own.design)
+    noteLapses(yield* runScenario(plan, { day, seed, cues: probesOf(plan, day, this.#own.promises) }), this.#lapses)
+  }
+
+  *#once(name: string, work: Sliced<void>): Sliced<void> {
+    if (this.#done.has(name)) return
+    this.#done.add(name)
+    yield* work
+  }
+}

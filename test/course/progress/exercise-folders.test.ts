@@ -1,0 +1,35 @@
+import { mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import {
+  readRecentExerciseFolders,
+  recordRecentExerciseFolders,
+} from '../../../src/course/progress/exercise-folders.ts'
+import { savedForms } from '../../files/saved-forms.ts'
+import { freshHome } from './home.ts'
+
+test('exercises that are opened at once all keep their folders', async () => {
+  const directory = join(freshHome(), 'new')
+  const folders = [...'abcdefgh'].map(name => join(directory, name))
+  await Promise.all(folders.map(folder => recordRecentExerciseFolders(directory, [folder])))
+  expect([...readRecentExerciseFolders(directory)].sort()).toEqual(folders)
+  expect(readdirSync(directory)).toEqual(['exercise-folders.json'])
+})
+
+test('a lock that a killed process left is taken over', async () => {
+  const directory = freshHome()
+  const lock = join(directory, 'exercise-folders.lock')
+  mkdirSync(lock)
+  utimesSync(lock, 0, 0)
+  await recordRecentExerciseFolders(directory, [directory])
+  expect(readRecentExerciseFolders(directory)).toEqual([directory])
+  expect(readdirSync(directory)).toEqual(['exercise-folders.json'])
+})
+
+test.each(savedForms)('a list that was edited and saved in %s keeps its folders', async (_, save) => {
+  const directory = freshHome()
+  const old = join(directory, 'übung')
+  writeFileSync(join(directory, 'exercise-folders.json'), save(`[\n// mine\n${JSON.stringify(old)},\n]\n`))
+  await recordRecentExerciseFolders(directory, [directory])
+  expect(readRecentExerciseFolders(directory)).toEqual([directory, old])
+})

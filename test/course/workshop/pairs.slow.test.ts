@@ -1,0 +1,132 @@
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { marked } from 'marked'
+import { describe, expect, test } from 'vitest'
+import { ideasOf } from '../../../src/course/ideas/course-ideas.ts'
+import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-course.ts'
+import { pairTurnsOf } from '../../../src/course/workshop/pair-turns.ts'
+import { planWorkshop } from '../../../src/course/workshop/plan.ts'
+import { withWorkshopRole } from '../../../src/tui/app/model.ts'
+import { netsplit } from '../../cli/session.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { shopCourse } from '../../support/shop-course.ts'
+import { Trial } from '../../tui/app/trial.ts'
+
+const { index } = bundledCourse
+const lessonsIn = (subject, minutes) =>
+  planWorkshop(resolveChosenCourse(subject, bundledCourse), index, minutes, []).schedule.filter(
+    ({ kind }) => kind === 'lesson',
+  )
+const printed = async (...argv) => (await netsplit(argv)).out
+const flat = text => text.replace(/\s+/g, ' ')
+const fallacyQuestions = ideasOf(index).flatMap(({ lesson, asks }) => (lesson.id.startsWith('fallacies/') ? asks : []))
+
+describe('a plan', () => {
+  test('of 90 minutes has all eight fallacies, and both partners act in each', () => {
+    const lessons = lessonsIn('fallacies', 90)
+    expect(lessons.map(({ lesson }) => lesson.fallacy)).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
+    for (const lesson of lessons)
+      expect(new Set(pairTurnsOf(lesson).map(({ seat }) => seat)).size, lesson.lesson.id).toBe(2)
+  })
+
+  test.each(index.tracks.flatMap(({ id, plans }) => Object.keys(plans).map(minutes => [id, Number(minutes)])))(
+    'on %s, of %i minutes, gives the pairs something to do in every lesson',
+    (track, minutes) => {
+      const idle = lessonsIn(track, minutes).filter(
+        activity =>
+          pairTurnsOf(activity).length === 0 && activity.pages.every(({ page }) => page.task.kind !== 'incidents'),
+      )
+      expect(idle.map(({ lesson }) => lesson.id)).toEqual([])
+    },
+  )
+
+  test('gives the machine to the partner who did not break the system, and they swap with each lesson', () => {
+    const [queues] = lessonsIn('scaling/queues', 90)
+    const seats = (number, role) => [
+      ...new Set(pairTurnsOf({ ...queues, number }).flatMap(turn => (turn.role === role ? turn.seat : []))),
+    ]
+    expect([seats(1, 'breaker'), seats(1, 'machine')]).toEqual([['Left'], ['Right']])
+    expect([seats(2, 'breaker'), seats(2, 'machine')]).toEqual([['Right'], ['Left']])
+  })
+})
+
+test('the notes say when to hand over, and what to ask the room after each fallacy', async () => {
+  const notes = flat(await printed('teach', 'fallacies', '--only', 'notes'))
+  expect(notes.match(/Hand over (Left|Right) takes over/g).length).toBeGreaterThanOrEqual(8)
+  for (const question of fallacyQuestions) expect(notes).toContain(`Discuss ${question}`)
+})
+
+describe('the handout', () => {
+  const words = text => text.match(/[\p{L}\d]+/gu).join(' ')
+
+  test.each(['fallacies', 'cap', 'tickets'])('on %s has the same words as text and as Markdown', async subject => {
+    const text = await printed('teach', subject, '--only', 'handout')
+    const markdown = await printed('teach', subject, '--format', 'markdown')
+    expect(words(markdown.replace('| key | what it does |', ''))).toBe(words(text))
+  })
+
+  test('asks where each fallacy is assumed, and the takeaways end with the questions for a design review', async () => {
+    expect(
+      (await printed('teach', 'fallacies', '--only', 'handout')).match(/Where does our system assume this\?/g),
+    ).toHaveLength(8)
+    const takeaways = await printed('teach', 'fallacies', '--only', 'takeaways', '--format', 'markdown')
+    expect(takeaways.split('# Questions for a design review\n\n')[1]).toBe(
+      fallacyQuestions.map(question => `- [ ] ${question}\n`).join(''),
+    )
+  })
+
+  test("keeps a teacher's text as text in Markdown", async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'handout-'))
+    const lesson = readFileSync('lessons/template/my-lessons/first-steps/lesson.md', 'utf8')
+    const hostile = '<img src=x> [a](http://b.example) *c* # d'
+    writeFileSync(join(folder, 'lab.yaml'), readFileSync('lessons/template/my-lessons/first-steps/lab.yaml'))
+    writeFileSync(join(folder, 'quiz.yaml'), readFileSync('lessons/template/my-lessons/first-steps/quiz.yaml'))
+    writeFileSync(join(folder, 'lesson.md'), lesson.replace(/^(about|title): .*/gm, `$1: "${hostile}"`))
+    const html = marked.parse(await printed('teach', folder, '--format', 'markdown', '--ascii'))
+    expect(html).toContain('<p>&lt;img src=x&gt; [a](http://b.example) *c* # d</p>')
+    expect(html).not.toMatch(/<(img|a|em)\b/)
+  })
+
+  test('is the only part in Markdown, besides the takeaways', async () => {
+    expect(await netsplit(['teach', 'cap', '--only', 'plan', '--format', 'markdown'])).toMatchObject({
+      exit: 2,
+      err: expect.stringContaining('leave out --format to get the plan'),
+    })
+  })
+})
+
+describe('the questions for a design review', () => {
+  const questionsIn = text => text.match(/(?<=^- \[ \] ).*/gm)
+
+  test('come from every idea of the subjects that are named', async () => {
+    expect(questionsIn(await printed('notes', '--design-review'))).toHaveLength(ideasOf(index).length)
+    expect(questionsIn(await printed('notes', 'fallacies', '--design-review'))).toEqual(fallacyQuestions)
+    expect(questionsIn(await printed('notes', 'eight-fallacies', '--design-review'))).toEqual(
+      expect.arrayContaining(fallacyQuestions),
+    )
+    expect((await printed('notes', 'cap', 'base', '--design-review')).match(/^## .*/gm)).toEqual(['## CAP', '## BASE'])
+  })
+
+  test('are the first hit of explain and of the search, where enter reads them all', async () => {
+    expect(await printed('explain', 'design', 'review')).toMatch(
+      /^Questions for a design review\n.*?notes --design-review\n\n/s,
+    )
+    const trial = new Trial(bundledCourse)
+    trial.press('/ d e s i g n space r e v i e w enter')
+    let seen = ''
+    while (trial.rows[0].includes('Questions for a design review')) {
+      seen += flat(trial.rows.join(' '))
+      trial.press('enter')
+    }
+    for (const { asks } of ideasOf(index)) expect(seen).toContain(asks.split(' ').slice(0, 6).join(' '))
+  })
+})
+
+test('the projector shows the command to join until the leader begins', () => {
+  const trial = new Trial(shopCourse)
+  trial.openLesson('start/one-click')
+  trial.model = withWorkshopRole(trial.model, 'instructor', 'netsplit learn start --minutes 60')
+  expect(trial.press('w').rows.join('\n')).toMatch(/Welcome.*netsplit learn start --minutes 60/s)
+  expect(trial.press('enter').rows.join('\n')).not.toContain('Welcome')
+})

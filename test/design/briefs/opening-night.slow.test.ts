@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest'
+import { isWithinBudget, withChanges } from '../../../src/design/briefs/brief.ts'
+import { explainDay } from '../../../src/design/explaining/explain-day.ts'
+import { describePartInFull } from '../../../src/design/explaining/facts.ts'
+import { MECHANISMS, mechanismTextsOf } from '../../../src/design/explaining/mechanisms.ts'
+import { plannedSystemOf } from '../../../src/design/pictures/planned-system.ts'
+import { planOf } from '../../../src/design/reading/resolve-plan.ts'
+import { legendOf } from '../../../src/tui/diagram/system/legend.ts'
+import { systemInWords } from '../../../src/tui/diagram/system/words.ts'
+import { driveBrief, everyDesign, passesQuickly, resultOn, storyOf } from './brief-driver.ts'
+
+const { lastRound, choose, design, judge, day, explain } = driveBrief('opening-night')
+const [WINNER] = lastRound.round.known
+
+it('exactly one design wins', () => {
+  expect(judge(WINNER).wins).toBe(true)
+  const winners = everyDesign(lastRound).filter(
+    each => isWithinBudget(lastRound, each) && passesQuickly(lastRound, each),
+  )
+  expect(winners).toEqual([choose(WINNER)])
+})
+
+it.each([
+  ['payment=retry', 'lost answers', 'call-without-key'],
+  ['payment=give-up', 'lost answers', 'message-lost'],
+  ['servers=1', 'a server dies', 'machine-down'],
+  ['sale=all', 'the last seat', 'replica-cut-off'],
+  ['sale=any', 'the last seat', 'independent-copies'],
+  ['reads=leader', 'far-away fans', 'too-far'],
+  ['adverts=required', 'adverts down', 'machine-down'],
+])('%s fails only on "%s"', (mistake, title, mechanism) => {
+  const failed = lastRound.days.map(each => day(each.title, `${WINNER} ${mistake}`)).filter(({ passes }) => !passes)
+  expect(failed).toMatchObject([{ title, examples: [{ mechanism }] }])
+})
+
+it.each([2750, 3000, 3250, 3500, 4000])(
+  '"all three" is told by a fan beside the leader, on a day of %i ms',
+  lastsMs => {
+    const result = resultOn(lastRound, design('sale=all'), { ...lastRound.days[2], lastsMs })
+    expect(storyOf(explainDay(design('sale=all'), lastRound, result))).toMatch(/in London sends.*db1 cannot confirm/s)
+  },
+)
+
+it('a missing advert is not blamed on a key or on the lack of a spare', () => {
+  const { failure } = explain('adverts down', '')
+  expect(JSON.stringify(failure)).not.toMatch(/key|another/)
+  expect(failure).toMatchObject({ ending: '', lesson: 'base/basically-available' })
+})
+
+it('only the outage of a service of your own asks for another machine', () => {
+  const explanationOf = (part, changes = {}) =>
+    mechanismTextsOf(withChanges(design(''), changes), { mechanism: 'machine-down', part }).explanation
+  expect(explanationOf('pay')).toContain('until another can take them')
+  expect(explanationOf('adverts', { 'parts.adverts.count': 2 })).toContain('until another can take them')
+  expect(explanationOf('bank')).toContain('outside service')
+})
+
+it.each(['sale=all', 'sale=majority'])('with %s, the database has a leader and no primary', text => {
+  const plan = planOf(design(text))
+  const texts = [
+    lastRound.days.map(({ title }) => explain(title, text)),
+    Object.keys(MECHANISMS).map(mechanism => mechanismTextsOf(plan.design, { mechanism, part: 'db' })),
+    describePartInFull(plan, plan.parts.get('db')),
+    systemInWords(plannedSystemOf(plan)),
+    legendOf(plannedSystemOf(plan), {}, [], true),
+  ]
+  expect(JSON.stringify(texts)).not.toMatch(/primary|primaries/i)
+})
