@@ -6,10 +6,10 @@ import { lessonsAndChapters } from '../src/course/catalogue/course.ts'
 import { operatesMachine } from '../src/course/lesson/operates-machine.ts'
 import { openCompiledCourse } from '../src/course/loading/compiled-course.ts'
 import { numberedChoicesOf } from '../src/engine/player/routine-verdict.ts'
-import { situationOnPage } from '../src/tui/lesson/tasks/routine-state.ts'
+import { situationOnPage } from '../src/tui/screens/lesson/tasks/routine-state.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { Trial } from '../test/tui/app/trial.ts'
-import { stepsToGoal } from '../test/tui/lesson/solve-by-keys.ts'
+import { stepsToGoal } from '../test/tui/screens/lesson/solve-by-keys.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 
 /** At the 90th percentile, in multiples of `node -e 0`. */

@@ -6,11 +6,11 @@ import { parseRunCode } from '../src/engine/lab/session/run-code.ts'
 import { isScreenComputing } from '../src/tui/app/current-screen.ts'
 import { type AppModel, currentScreen } from '../src/tui/app/model.ts'
 import { updateApp } from '../src/tui/app/update.ts'
-import { prepareHandsOn } from '../src/tui/hands-on/opening.ts'
+import { prepareHandsOn } from '../src/tui/screens/hands-on/opening.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { screenText } from '../test/tui/app/screen-text.ts'
 import { keyMessage, Trial } from '../test/tui/app/trial.ts'
-import { openForExperiment } from '../test/tui/hands-on/open-pages.ts'
+import { openForExperiment } from '../test/tui/screens/hands-on/open-pages.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 
 const MAX_MEGABYTES = 250

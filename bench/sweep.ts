@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { warsModelOfProfile } from '../src/engine/lab/staleness/latency-profiles.ts'
 import { runStalenessTrials } from '../src/engine/lab/staleness/wars.ts'
-import { estimateStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
+import { estimateStalenessInParallel } from '../src/tui/app/effects/parallel-sweep.ts'
 import { medianBareNodeMs } from './support/ratios.ts'
 
 /** For a million trials, in multiples of `node -e 0`. */

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { openCompiledCourse } from '../src/course/loading/compiled-course.ts'
-import { searchForTip, tipOf } from '../src/tui/lesson/tips.ts'
+import { searchForTip, tipOf } from '../src/tui/screens/lesson/tips.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { Trial } from '../test/tui/app/trial.ts'
-import { wanderingKeys } from '../test/tui/lesson/solve-by-keys.ts'
+import { wanderingKeys } from '../test/tui/screens/lesson/solve-by-keys.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 
 /** In multiples of `node -e 0`. */

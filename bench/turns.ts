@@ -6,7 +6,7 @@ import { allLessons } from '../src/course/catalogue/course.ts'
 import type { Lesson } from '../src/course/lesson/lesson.ts'
 import { mainPath } from '../src/course/lesson/main-path.ts'
 import { openCompiledCourse } from '../src/course/loading/compiled-course.ts'
-import { BACK_FROM_FIELD_NOTICE } from '../src/tui/prose/text-field.ts'
+import { BACK_FROM_FIELD_NOTICE } from '../src/tui/widgets/prose/text-field.ts'
 import { OPENING_TEXT, startTerminal } from '../test/e2e/terminal.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 

@@ -13,15 +13,16 @@ const readDesign = async (file: string) =>
 const main = async (): Promise<void> => {
   if (!isMainThread) {
     if (workerData.kind === 'notes') return (await import('./cli/commands/notes/parallel-notes.ts')).runNotesWorker()
-    const { runSweepWorker } = await import('./tutor/parallel-sweep.ts')
+    const { runSweepWorker } = await import('./tui/app/effects/parallel-sweep.ts')
     return runSweepWorker()
   }
-  if (process.argv[2] === '--write-clipboard') return (await import('./tutor/clipboard.ts')).runClipboardWriter()
+  if (process.argv[2] === '--write-clipboard')
+    return (await import('./tui/app/effects/clipboard.ts')).runClipboardWriter()
   // Node ignores this signal, so that a write beyond the file size limit merely fails. signal-exit, which Ink and the
   // file lock use too, would end the program unless there is another listener.
   process.on('SIGXFSZ', () => {})
   const openTutor: CliDependencies['openTutor'] = async (course, terminal, start, watchCourse) =>
-    (await import('./tutor/tutor.ts')).openTutor(course, terminal, { ...start, readDesign }, watchCourse)
+    (await import('./tui/app/tutor.ts')).openTutor(course, terminal, { ...start, readDesign }, watchCourse)
   const capabilities = capabilitiesOfOwnTerminal()
   // Loading yargs and the commands would delay the home screen, which needs neither.
   if (process.argv.length === 2 && capabilities.interactive)

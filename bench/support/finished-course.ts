@@ -3,7 +3,7 @@ import type { Course } from '../../src/course/catalogue/course-content.ts'
 import type { NewProgressEvent } from '../../src/course/events/progress-event.ts'
 import { loadLabByName } from '../../src/course/labs/labs.ts'
 import type { QuizAnswer } from '../../src/course/questions/grade.ts'
-import { loadQuestion } from '../../src/tutor/load-question.ts'
+import { loadQuestion } from '../../src/tui/app/effects/load-question.ts'
 
 /** Every third answer is wrong. */
 const isRightAt = (at: number): boolean => at % 3 !== 0

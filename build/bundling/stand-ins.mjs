@@ -11,7 +11,7 @@ export const PINNED_VERSIONS = {
   // They need only `segment` of lazy-segmenter.
   'slice-ansi': '8.0.0',
   '@alcalzone/ansi-tokenize': '0.2.5',
-  // src/tui/width.ts has to give the same widths.
+  // src/tui/terminal/width.ts has to give the same widths.
   'string-width': '8.3.0',
   // It does without `fetch` (see bundleWithInk).
   'yoga-layout': '3.2.1',
@@ -41,7 +41,7 @@ export const standIns = {
     onResolve({ filter: /^string-width$/ }, ({ importer }) => {
       const lazy = standIn('lazy-string-width')
       if (importer === lazy.path) return undefined
-      return importer === pathOf('../../src/tui/width.ts') ? lazy : standIn('string-width')
+      return importer === pathOf('../../src/tui/terminal/width.ts') ? lazy : standIn('string-width')
     })
     for (const name of Object.keys(PINNED_VERSIONS)) {
       const filter = new RegExp(`node_modules/${name}/`.replaceAll('/', '[/\\\\]'))

@@ -31,7 +31,7 @@ import { describePrerequisites } from '../../src/engine/protocols/prerequisites.
 import type { RegisteredProtocol } from '../../src/engine/protocols/registration.ts'
 import { protocolsByName } from '../../src/engine/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/engine/sim/strategies.ts'
-import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
+import { keysThatLabsCannotBind } from '../../src/tui/widgets/keymap.ts'
 
 const code = (text: string): string => `\`${text}\``
 const either = (words: readonly string[]): string =>

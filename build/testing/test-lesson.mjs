@@ -18,9 +18,9 @@ const CHECKS = [
   { file: 'test/course/quiz/guessing.slow.test.ts', title: 'no number of right options' },
   { file: 'test/course/quiz/round.slow.test.ts', title: 'is named by every question' },
   { file: 'test/course/takeaways/coverage.test.ts', title: 'page with code has a test' },
-  { file: 'test/tui/lesson/played/played.long.test.ts', title: lessonId },
+  { file: 'test/tui/screens/lesson/played/played.long.test.ts', title: lessonId },
   { file: 'test/course/story-sentences.slow.test.ts', title: lessonId },
-  { file: 'test/tui/lesson/more.test.ts', title: 'every "More" fits' },
+  { file: 'test/tui/screens/lesson/more.test.ts', title: 'every "More" fits' },
 ]
 
 const vitest = await startVitest('test', [...new Set(CHECKS.map(({ file }) => file))], {

@@ -25,7 +25,9 @@ const testsByPlace = file => {
   if (file.startsWith('lessons/exercises/'))
     return [...testsUnder('test/exercise').filter(isQuick), 'test/exercise/exercises.long.test.ts']
   if (file.startsWith('lessons/'))
-    return ['test/course', 'test/design/briefs', 'test/tui/lesson', 'test/tui/quiz'].flatMap(testsUnder).filter(isQuick)
+    return ['test/course', 'test/design/briefs', 'test/tui/screens/lesson', 'test/tui/screens/quiz']
+      .flatMap(testsUnder)
+      .filter(isQuick)
   return testsUnder('test/build').filter(isQuick)
 }
 

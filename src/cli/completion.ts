@@ -1,7 +1,7 @@
 import type { Options } from 'yargs'
 import { openCompiledCourse } from '../course/loading/compiled-course.ts'
 import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
-import { sanitizeLine } from '../tui/sanitize.ts'
+import { sanitizeLine } from '../tui/terminal/sanitize.ts'
 import { cliCommands, findCliCommand, nonOptionArgumentsOf } from './command-list.ts'
 import type { Io } from './io.ts'
 import { globalOptions } from './options.ts'

@@ -1,9 +1,9 @@
 import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../course/exercises/inline-code.ts'
-import { plainText } from '../tui/line.ts'
-import { sanitize } from '../tui/sanitize.ts'
-import { createTheme } from '../tui/theme.ts'
-import { stringWidth } from '../tui/width.ts'
-import { wrapText } from '../tui/wrap-text.ts'
+import { plainText } from '../tui/terminal/line.ts'
+import { sanitize } from '../tui/terminal/sanitize.ts'
+import { createTheme } from '../tui/terminal/theme.ts'
+import { stringWidth } from '../tui/terminal/width.ts'
+import { wrapText } from '../tui/terminal/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 

@@ -2,7 +2,7 @@ import { statusOfRoute } from '../course/learner/route-progress.ts'
 import { progressOfJournal } from '../course/migrations/progress/convert-journal.ts'
 import { configDirectory } from '../course/progress/config-directory.ts'
 import { loadJournal } from '../course/progress/load-journal.ts'
-import { sanitizeLine } from '../tui/sanitize.ts'
+import { sanitizeLine } from '../tui/terminal/sanitize.ts'
 import type { CommandContext } from './context.ts'
 import { formatTable } from './format-table.ts'
 

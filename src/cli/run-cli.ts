@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs'
 import yargs from 'yargs'
-import { sanitize, sanitizeLine } from '../tui/sanitize.ts'
+import { sanitize, sanitizeLine } from '../tui/terminal/sanitize.ts'
 import { argumentsForYargs } from './arguments-for-yargs.ts'
 import { cliCommands, commandGroups } from './command-list.ts'
 import { homeCommand } from './commands/home.ts'

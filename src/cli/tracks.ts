@@ -3,7 +3,7 @@ import { type LessonStatus, lessonProgress } from '../course/learner/progress.ts
 import { progressOfJournal } from '../course/migrations/progress/convert-journal.ts'
 import { configDirectory } from '../course/progress/config-directory.ts'
 import { loadJournal } from '../course/progress/load-journal.ts'
-import { hasSeenOnlyAfterword } from '../tui/screen/progress-marks.ts'
+import { hasSeenOnlyAfterword } from '../tui/widgets/screen/progress-marks.ts'
 import type { CommandContext } from './context.ts'
 
 /** Scripts read these fields from `netsplit list --json`, so fields may be added, but never changed. */

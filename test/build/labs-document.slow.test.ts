@@ -15,9 +15,9 @@ import { parseScript } from '../../src/engine/lab/language/script-text.ts'
 import { runLab } from '../../src/engine/lab/runner/run-lab.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import type { TextFile } from '../../src/files/read-content-file.ts'
-import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
-import { findPageProblems } from '../../src/tui/page-check/page-problems.ts'
-import { WORKER_LAB } from '../tui/lesson/worker-lesson.ts'
+import { findPageProblems } from '../../src/tui/screens/lesson/check/page-problems.ts'
+import { keysThatLabsCannotBind } from '../../src/tui/widgets/keymap.ts'
+import { WORKER_LAB } from '../tui/screens/lesson/worker-lesson.ts'
 
 const text = readFileSync('docs/conditions.md', 'utf8')
 const blocks = [...readFileSync('docs/tutorial.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { expandHomeInArguments } from '../../src/cli/expand-home.ts'
-import { chooseEditor } from '../../src/tutor/editor/choose-editor.ts'
+import { chooseEditor } from '../../src/tui/app/effects/editor/choose-editor.ts'
 import { marksOnDisk, usedHome } from '../course/progress/home.ts'
 import { netsplit } from './session.ts'
 

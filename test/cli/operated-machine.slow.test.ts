@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { tinyLesson } from '../course/tiny-lesson.ts'
 import { temporary } from '../e2e/tutor.ts'
-import { WORKER_LAB } from '../tui/lesson/worker-lesson.ts'
+import { WORKER_LAB } from '../tui/screens/lesson/worker-lesson.ts'
 import { netsplit } from './session.ts'
 
 const saveLesson = (lab: string, settings = ''): string => {

@@ -14,7 +14,7 @@ import { bundledCourse } from '../support/bundled-course.ts'
 import { sample } from '../support/sample.ts'
 import { shareRuns } from '../support/shared-runs.ts'
 import { Trial } from '../tui/app/trial.ts'
-import { solveByKeys } from '../tui/lesson/solve-by-keys.ts'
+import { solveByKeys } from '../tui/screens/lesson/solve-by-keys.ts'
 import { netsplit } from './session.ts'
 
 beforeAll(shareRuns)

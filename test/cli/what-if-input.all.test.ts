@@ -5,7 +5,7 @@ import { formatChange } from '../../src/engine/lab/language/change.ts'
 import { Choices } from '../support/choices.ts'
 import { sampled } from '../support/course-sample.ts'
 import { sample, sweepSize } from '../support/sample.ts'
-import { lessonIds, randomChange, storiesOf } from '../tui/what-if/stories.ts'
+import { lessonIds, randomChange, storiesOf } from '../tui/screens/what-if/stories.ts'
 import { netsplit } from './session.ts'
 
 const SHOP = ['start/one-click', 'alice-pays']

@@ -7,11 +7,11 @@ import { progressOfJournal } from '../../src/course/migrations/progress/convert-
 import { allMissesOf } from '../../src/course/review/misses.ts'
 import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
 import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
-import { loadMistakes, loadQuestion, loadTrackRecap } from '../../src/tutor/load-question.ts'
+import { loadMistakes, loadQuestion, loadTrackRecap } from '../../src/tui/app/effects/load-question.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { sampled } from '../support/course-sample.ts'
 import { Trial } from '../tui/app/trial.ts'
-import { answered, openProgress, progressOf } from '../tui/progress/learner.ts'
+import { answered, openProgress, progressOf } from '../tui/screens/progress/learner.ts'
 import { RELEASES, released } from './samples.ts'
 import { userOf } from './user.ts'
 

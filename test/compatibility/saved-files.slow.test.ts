@@ -8,7 +8,7 @@ import { readRecentExerciseFolders } from '../../src/course/progress/exercise-fo
 import { readUserSettings } from '../../src/course/progress/settings.ts'
 import { panelSchema } from '../../src/engine/lab/definition/panels/panel-schema.ts'
 import { isUntouchedStarter } from '../../src/exercise/task-comment.ts'
-import { loadQuestion } from '../../src/tutor/load-question.ts'
+import { loadQuestion } from '../../src/tui/app/effects/load-question.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
 import { unlockCodesOf } from './unlock-codes.ts'

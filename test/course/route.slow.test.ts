@@ -9,7 +9,7 @@ import { planWorkshop, workshopMinutesToCoverAll } from '../../src/course/worksh
 import { bundledCourse } from '../support/bundled-course.ts'
 import { readCourse } from '../support/read-course.ts'
 import { courseWithoutStories } from '../support/without-stories.ts'
-import { editedCourse } from '../tui/lesson/edited-course.ts'
+import { editedCourse } from '../tui/screens/lesson/edited-course.ts'
 
 const again = readCourse('test/trial-course').lesson('trial/again')
 const first = again.pages[0]!.id

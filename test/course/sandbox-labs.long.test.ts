@@ -8,7 +8,7 @@ import { parseScript } from '../../src/engine/lab/language/script-text.ts'
 import type { RunView } from '../../src/engine/lab/run/run-view.ts'
 import { runLab } from '../../src/engine/lab/runner/run-lab.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
-import { keymap } from '../../src/tui/keymap.ts'
+import { keymap } from '../../src/tui/widgets/keymap.ts'
 import { sampled } from '../support/course-sample.ts'
 import { traceHash } from '../support/trace-hash.ts'
 

@@ -5,9 +5,9 @@ import { parseStop } from '../../src/course/lesson/page-stops.ts'
 import { parsePages } from '../../src/course/lesson/parse-pages.ts'
 import { labWithGuesses, pageWithGuesses } from '../../src/course/migrations/guesses-from-wording.ts'
 import { FORMER_SETTINGS } from '../../src/course/migrations/lesson/page-numbers.ts'
-import { pageStatusOf } from '../../src/tui/lesson/page-status.ts'
-import { tipOf } from '../../src/tui/lesson/tips.ts'
-import { openToy } from '../tui/lesson/toy-lesson.ts'
+import { pageStatusOf } from '../../src/tui/screens/lesson/page-status.ts'
+import { tipOf } from '../../src/tui/screens/lesson/tips.ts'
+import { openToy } from '../tui/screens/lesson/toy-lesson.ts'
 
 const lab = goal => `
 nodes: { alice: { role: client }, n1: { role: store } }

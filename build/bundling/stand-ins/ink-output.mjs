@@ -1,6 +1,6 @@
 import sliceAnsi from 'slice-ansi'
 import InkOutput from '../../../node_modules/ink/build/output.js'
-import { stringWidth } from '../../../src/tui/width.ts'
+import { stringWidth } from '../../../src/tui/terminal/width.ts'
 
 /** Ends a style that a text has left open. */
 const PLAIN = '\x1b[m'

@@ -1,2 +1,2 @@
-// string-width is slow to load, and src/tui/width.ts needs it only for unusual text.
-export { stringWidth as default } from '../../../src/tui/width.ts'
+// string-width is slow to load, and src/tui/terminal/width.ts needs it only for unusual text.
+export { stringWidth as default } from '../../../src/tui/terminal/width.ts'

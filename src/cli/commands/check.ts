@@ -1,6 +1,6 @@
 import { MAX_HISTORY_BYTES } from '../../engine/check/history/parse-history.ts'
 import type { Json } from '../../engine/kernel/json.ts'
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import {
   choiceOption,

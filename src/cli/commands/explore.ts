@@ -1,7 +1,7 @@
 import { assertNever } from '../../engine/kernel/assert-never.ts'
 import { formatWithCommas } from '../../engine/kernel/format-number.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { lessonsOption } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,4 +1,4 @@
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { formatTable } from '../format-table.ts'
 import { requireKnownName } from '../names.ts'

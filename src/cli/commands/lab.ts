@@ -1,5 +1,5 @@
 import type { LabListing } from '../../course/labs/labs.ts'
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
 import { formatTable } from '../format-table.ts'

@@ -9,7 +9,7 @@ import { compiledCourseFolder } from '../../course/loading/compiled-course-folde
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { findFile } from '../../files/list-files.ts'
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { pathArgument } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'

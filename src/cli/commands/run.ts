@@ -68,7 +68,7 @@ export const netsplitRunCommand = defineCommand({
       const { history, specification } = simulated.judgedHistory
       return stdout.write(formatNetsplitHistory(history, specification))
     }
-    const { exportRunForSharing } = await import('../../tui/share/share-run.ts')
+    const { exportRunForSharing } = await import('../../tui/screens/share/share-run.ts')
     const { ownLabIdsOf } = await import('../../course/labs/labs.ts')
     const isOwn = ownLabIdsOf(await context.course()).includes(run.lab.id)
     stdout.write(exportRunForSharing(run.lab, run, format, [], isOwn))

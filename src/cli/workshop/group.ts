@@ -18,7 +18,7 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../files/list-files.ts'
-import { sanitizeLine } from '../../tui/sanitize.ts'
+import { sanitizeLine } from '../../tui/terminal/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
   describeUnsupportedEvents,

@@ -1,4 +1,4 @@
-import type { ScreenTransition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../widgets/screen/transition.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { goBack } from './go-back.ts'
 import { type AppModel, type AppScreen, pushScreen, withCurrentState } from './model.ts'

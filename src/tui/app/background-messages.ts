@@ -1,22 +1,22 @@
 import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
-import { withSavedDesign } from '../design/own-design-state.ts'
-import { editState } from '../edit-state.ts'
+import { withSavedDesign } from '../screens/design/own-design-state.ts'
 import {
   initialExerciseState,
   NOTICES_UNTIL_PASS,
   onExerciseAttemptUpdated,
   playReplayWithAddedFault,
   progressEventForAttempt,
-} from '../exercise/exercise-state.ts'
-import { onLessonProgressSaved } from '../lesson/lesson-keys.ts'
-import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
-import { resumeLessonQuiz } from '../lesson/resume-quiz.ts'
-import { onQuizProgressSaved } from '../quiz/quiz-keys.ts'
-import { withLoadedQuestion } from '../quiz/topic-quiz.ts'
-import { effectsToScheduleReview } from '../review/review.ts'
-import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
-import { NORMAL_SANDBOX_MODE, replaceRun } from '../sandbox/sandbox-state.ts'
-import { withReloadedPages, withReloadedWhatIf } from '../what-if/reload-what-if.ts'
+} from '../screens/exercise/exercise-state.ts'
+import { onLessonProgressSaved } from '../screens/lesson/lesson-keys.ts'
+import { type LessonState, withReloadedLesson } from '../screens/lesson/lesson-state.ts'
+import { resumeLessonQuiz } from '../screens/lesson/resume-quiz.ts'
+import { onQuizProgressSaved } from '../screens/quiz/quiz-keys.ts'
+import { withLoadedQuestion } from '../screens/quiz/topic-quiz.ts'
+import { effectsToScheduleReview } from '../screens/review/review.ts'
+import type { FindingSearchProgress } from '../screens/sandbox/finding-search.ts'
+import { NORMAL_SANDBOX_MODE, replaceRun } from '../screens/sandbox/sandbox-state.ts'
+import { withReloadedPages, withReloadedWhatIf } from '../screens/what-if/reload-what-if.ts'
+import { editState } from '../widgets/edit-state.ts'
 import type { AppMessageOf, AppUpdateResult, BackgroundMessage } from './app-message.ts'
 import {
   type AppModel,

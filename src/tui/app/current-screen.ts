@@ -1,7 +1,8 @@
 import type { SharedWork } from '../../engine/kernel/sliced.ts'
 import { isComputing } from '../../engine/player/playback-state.ts'
-import { showsEntries } from '../home/menu-definition.tsx'
-import { type KeyScope, keyActionOf, type PressedKey } from '../keymap.ts'
+import { showsEntries } from '../screens/home/menu-definition.tsx'
+import { InkInput } from '../terminal/ink-input.ts'
+import { type KeyScope, keyActionOf, type PressedKey } from '../widgets/keymap.ts'
 import {
   isAtLeast,
   isPanel,
@@ -10,8 +11,7 @@ import {
   MIN_PANEL_SIZE,
   MIN_TERMINAL_SIZE,
   type Viewport,
-} from '../screen/layout.ts'
-import { InkInput } from '../terminal/ink-input.ts'
+} from '../widgets/screen/layout.ts'
 import { type AppModel, currentScreen, frameOf, isMenu } from './model.ts'
 import { definitionOf } from './screens.ts'
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { AppEffect } from '../screen/effect.ts'
-import { noticeAfterCopy } from '../share/copy-notice.ts'
+import { noticeAfterCopy } from '../screens/share/copy-notice.ts'
+import type { AppEffect } from '../widgets/screen/effect.ts'
 import type { AppLoop } from './app-ports.ts'
 
 export const opensScreen = (effect: AppEffect): boolean =>

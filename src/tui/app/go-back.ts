@@ -1,6 +1,6 @@
 import { isLastPage } from '../../course/play/page-position.ts'
 import { pauseStageRun } from '../../engine/player/stage-run.ts'
-import { editState } from '../edit-state.ts'
+import { editState } from '../widgets/edit-state.ts'
 import { type AppModel, currentScreen, homeAfterFinishing, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** A closed incident or sandbox can be resumed later, and so can a lesson that has pages left. */

@@ -1,4 +1,4 @@
-import type { IncidentTransition } from '../incident/incident-state.ts'
+import type { IncidentTransition } from '../screens/incident/incident-state.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import { goBack } from './go-back.ts'

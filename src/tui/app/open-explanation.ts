@@ -1,8 +1,8 @@
 import type { ExplainingPage } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Lab } from '../../engine/lab/definition/lab.ts'
-import { finishOpening, openPage } from '../lesson/open-page.ts'
-import { requiredUnlockCode } from '../workshop/workshop.ts'
+import { finishOpening, openPage } from '../screens/lesson/open-page.ts'
+import { requiredUnlockCode } from '../screens/workshop/workshop.ts'
 import { type AppModel, pushScreen } from './model.ts'
 
 /** Opens the page even if a workshop's plan skips it, because no other page would explain the answer. */

@@ -5,12 +5,12 @@ import type { QuestionRef, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeNextReview, NOTHING_TO_REVIEW, pickReviewQuestions } from '../../course/review/due.ts'
 import type { Brief } from '../../design/briefs/brief-schema.ts'
 import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
-import { runExperimentsOnPreset } from '../atlas/atlas-state.ts'
-import { resumeRound, roundToResumeOf } from '../design/design-state.ts'
-import { initialOwnDesignState } from '../design/own-design-state.ts'
-import { suggestedIncident } from '../incident/incident-entries.ts'
-import { isIncidentSolved } from '../incident/incident-state.ts'
-import { initialIncidentState } from '../incident/levels.ts'
+import { runExperimentsOnPreset } from '../screens/atlas/atlas-state.ts'
+import { resumeRound, roundToResumeOf } from '../screens/design/design-state.ts'
+import { initialOwnDesignState } from '../screens/design/own-design-state.ts'
+import { suggestedIncident } from '../screens/incident/incident-entries.ts'
+import { isIncidentSolved } from '../screens/incident/incident-state.ts'
+import { initialIncidentState } from '../screens/incident/levels.ts'
 import {
   effectsToLoadQuestion,
   enterTopicQuiz,
@@ -18,10 +18,10 @@ import {
   resumeGroupQuiz,
   startOrResumeFullQuiz,
   type TopicQuizState,
-} from '../quiz/topic-quiz.ts'
-import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
-import type { AppEffect, OpenLessonEffect } from '../screen/effect.ts'
-import { menuValueOf } from '../screen/menu-value.ts'
+} from '../screens/quiz/topic-quiz.ts'
+import { SPACED_REVIEW_TOPIC } from '../screens/review/review.ts'
+import type { AppEffect, OpenLessonEffect } from '../widgets/screen/effect.ts'
+import { menuValueOf } from '../widgets/screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, pushScreen, withWorkshopChanges } from './model.ts'
 

@@ -1,5 +1,5 @@
-import { cursorAfterKey, withViKeys } from '../prose/list.ts'
-import type { NumberedOptions } from '../prose/numbered-options.ts'
+import { cursorAfterKey, withViKeys } from '../widgets/prose/list.ts'
+import type { NumberedOptions } from '../widgets/prose/numbered-options.ts'
 import type { AppModel } from './model.ts'
 import { definitionOf } from './screens.ts'
 

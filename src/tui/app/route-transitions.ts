@@ -2,17 +2,17 @@ import { firstUnreadPage } from '../../course/learner/route-progress.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route } from '../../course/route/route.ts'
-import type { LessonState } from '../lesson/lesson-state.ts'
+import type { LessonState } from '../screens/lesson/lesson-state.ts'
 import {
   FALLACY_QUIZ_ENTRY,
   fallacyQuizAfter,
   UNREAD_PAGES_MENU_VALUE,
   WHOLE_COURSE_MENU_VALUE,
-} from '../route/route-entries.ts'
-import { entryAfterStop, routeListOf } from '../route/route-list.ts'
-import { type RouteOverviewState, suggestsBreak } from '../route/route-overview.ts'
-import type { RouteOverviewTurn } from '../route/route-overview-screen.tsx'
-import { menuValueOf } from '../screen/menu-value.ts'
+} from '../screens/route/route-entries.ts'
+import { entryAfterStop, routeListOf } from '../screens/route/route-list.ts'
+import { type RouteOverviewState, suggestsBreak } from '../screens/route/route-overview.ts'
+import type { RouteOverviewTurn } from '../screens/route/route-overview-screen.tsx'
+import { menuValueOf } from '../widgets/screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen } from './model.ts'
 import { openQuiz } from './open.ts'

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { FocusCues } from '../screen/definition.ts'
+import type { FocusCues } from '../widgets/screen/definition.ts'
 import { isScreenPlaying } from './current-screen.ts'
 import { type AppModel, currentScreen } from './model.ts'
 import { definitionOf } from './screens.ts'

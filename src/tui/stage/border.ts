@@ -1,5 +1,5 @@
-import type { Canvas } from '../canvas.ts'
-import type { Style } from '../theme.ts'
+import type { Canvas } from '../terminal/canvas.ts'
+import type { Style } from '../terminal/theme.ts'
 import type { CellBox } from './map/free-space.ts'
 
 /** Four corners, the horizontal edge and the vertical edge. `down` is for a crashed machine. */

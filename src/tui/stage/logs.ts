@@ -2,7 +2,7 @@ import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { TraceEvent } from '../../engine/kernel/trace.ts'
 import { lightCone } from '../../engine/lab/session/light-cone.ts'
 import type { LabSession } from '../../engine/lab/session/session.ts'
-import type { Theme } from '../theme.ts'
+import type { Theme } from '../terminal/theme.ts'
 import type { StoryView } from './story-rows.ts'
 
 /** A timer names no request, but a timeout ends one. */

@@ -1,5 +1,5 @@
-import type { Line } from '../line.ts'
-import type { Theme } from '../theme.ts'
+import type { Line } from '../terminal/line.ts'
+import type { Theme } from '../terminal/theme.ts'
 
 /** All heights are in rows. */
 export interface HeightRange {

@@ -1,4 +1,4 @@
-import { type Line, line } from '../line.ts'
+import { type Line, line } from '../terminal/line.ts'
 import type { Panel } from './panel.ts'
 
 export const rowsPanel = (rows: readonly Line[]): Panel => ({

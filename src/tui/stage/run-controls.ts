@@ -6,7 +6,7 @@ import { playStageRun } from '../../engine/player/playback.ts'
 import { isPlaying } from '../../engine/player/playback-state.ts'
 import { pauseStageRun, type StageRun, stepStoryLine, stepToVisibleEvent } from '../../engine/player/stage-run.ts'
 import { goBack } from '../../engine/player/ways.ts'
-import type { KeyAction } from '../keymap.ts'
+import type { KeyAction } from '../widgets/keymap.ts'
 
 /** The actions that only change what is shown of a run. */
 export const applyViewAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {

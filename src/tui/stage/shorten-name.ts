@@ -1,6 +1,6 @@
-import { line, plainText, truncateLine } from '../line.ts'
-import type { Theme } from '../theme.ts'
-import { stringWidth } from '../width.ts'
+import { line, plainText, truncateLine } from '../terminal/line.ts'
+import type { Theme } from '../terminal/theme.ts'
+import { stringWidth } from '../terminal/width.ts'
 
 /** Keeps an ending that tells machines apart: `Melbourne 2` becomes `Melb… 2`. */
 export const shortenName = (name: string, width: number, theme: Theme): string => {

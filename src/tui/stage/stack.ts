@@ -1,7 +1,7 @@
 import { sum } from '../../engine/kernel/sum.ts'
-import { blankLine, type Line } from '../line.ts'
-import { PICTURE_LAYOUT } from '../screen/layout.ts'
-import type { Theme } from '../theme.ts'
+import { blankLine, type Line } from '../terminal/line.ts'
+import type { Theme } from '../terminal/theme.ts'
+import { PICTURE_LAYOUT } from '../widgets/screen/layout.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
 export interface PlacedPanel<P extends Panel = Panel> {

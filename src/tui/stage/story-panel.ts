@@ -1,8 +1,8 @@
 import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import { formatUsAsSeconds, formatUsSpan } from '../../engine/kernel/time.ts'
 import { formatWholeHours } from '../../engine/lab/definition/time-unit.ts'
-import { blankLine, joinColumns, type Line, line } from '../line.ts'
-import type { Theme } from '../theme.ts'
+import { blankLine, joinColumns, type Line, line } from '../terminal/line.ts'
+import type { Theme } from '../terminal/theme.ts'
 import type { Panel } from './panel.ts'
 import {
   arrowRowsOf,

@@ -1,10 +1,10 @@
 import { formatUsAsSeconds, formatUsSpan } from '../../engine/kernel/time.ts'
 import { formatWholeHours } from '../../engine/lab/definition/time-unit.ts'
 import type { StoryLine } from '../../engine/lab/story/story.ts'
-import { blankLine, type Line, line, lineWidth } from '../line.ts'
-import type { Style, Theme } from '../theme.ts'
-import { stringWidth } from '../width.ts'
-import { wrapText } from '../wrap-text.ts'
+import { blankLine, type Line, line, lineWidth } from '../terminal/line.ts'
+import type { Style, Theme } from '../terminal/theme.ts'
+import { stringWidth } from '../terminal/width.ts'
+import { wrapText } from '../terminal/wrap-text.ts'
 
 export interface StoryView {
   readonly title: string

@@ -1,7 +1,7 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { Lab } from '../../engine/lab/definition/lab.ts'
-import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, type Pane, type Viewport } from '../screen/layout.ts'
+import type { KeyHint } from '../widgets/screen/keys.tsx'
+import { layoutOf, type Pane, type Viewport } from '../widgets/screen/layout.ts'
 import { hasLiveContent, isExtraSection, requestedSections } from './requested-sections.ts'
 
 /**

@@ -4,8 +4,8 @@ import { isPlaying } from '../../engine/player/playback-state.ts'
 import { frameAt } from '../../engine/player/schedule.ts'
 import type { StageRun } from '../../engine/player/stage-run.ts'
 import { finalMomentOf } from '../../engine/player/stops.ts'
-import { type Line, line } from '../line.ts'
-import type { Theme } from '../theme.ts'
+import { type Line, line } from '../terminal/line.ts'
+import type { Theme } from '../terminal/theme.ts'
 
 /** Null while the run stands still. */
 export const describePlayback = (run: StageRun): string | null => {

@@ -1,4 +1,4 @@
-import type { Background } from '../palette.ts'
+import type { Background } from './palette.ts'
 
 /**
  * Asks for the background colour (OSC 11), and then for the device attributes. Nearly every terminal answers the second

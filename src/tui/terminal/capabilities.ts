@@ -1,6 +1,6 @@
 import isUnicodeSupported from 'is-unicode-supported'
-import type { Background } from '../palette.ts'
 import { backgroundOfColorFgBg } from './background.ts'
+import type { Background } from './palette.ts'
 
 /** What the terminal supports, combined with the user's preferences. */
 export interface TerminalCapabilities {

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import sliceAnsi from 'slice-ansi'
-import type { Size } from '../size.ts'
-import { stringWidth } from '../width.ts'
+import type { Size } from './size.ts'
+import { stringWidth } from './width.ts'
 
 /** The part of `tty.WriteStream` that `FrameStream` uses. */
 export interface FrameSink {

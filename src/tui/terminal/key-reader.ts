@@ -1,7 +1,7 @@
-import type { Background } from '../palette.ts'
 import { blockingInput } from './blocking-input.ts'
 import { ESCAPE_WITHDRAWN, type TerminalInput, type TerminalReply } from './key.ts'
 import { KeyParser, type ParsedInput } from './key-parser.ts'
+import type { Background } from './palette.ts'
 
 /**
  * How long to wait for the rest of an escape sequence before a lone ESC counts as the escape key. A slow connection can

@@ -1,4 +1,4 @@
-import type { Background } from '../palette.ts'
+import type { Background } from './palette.ts'
 
 /** A key press as decoded from the terminal's input, before the keymap turns it into a `PressedKey`. */
 export interface TerminalKey {

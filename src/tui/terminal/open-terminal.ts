@@ -1,14 +1,14 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Background } from '../palette.ts'
-import { sanitizeLine } from '../sanitize.ts'
-import type { Size } from '../size.ts'
 import { BACKGROUND_QUERY } from './background.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
 import { InputQueue, type InputReadiness } from './input-queue.ts'
 import type { TerminalInput, TerminalKey } from './key.ts'
 import { KeyReader } from './key-reader.ts'
+import type { Background } from './palette.ts'
+import { sanitizeLine } from './sanitize.ts'
 import { ScreenReaderStream } from './screen-reader-stream.ts'
+import type { Size } from './size.ts'
 import { TerminalGuard } from './terminal-guard.ts'
 
 export interface TerminalOptions {

@@ -2,9 +2,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { keysThatLabsCannotBind } from '../../../src/tui/keymap.ts'
+import { keysThatLabsCannotBind } from '../../../src/tui/widgets/keymap.ts'
 import { netsplit } from '../../cli/session.ts'
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 
 const HEAD = `---
 id: talks/room

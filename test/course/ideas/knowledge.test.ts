@@ -12,7 +12,7 @@ import { predictionQuestionId } from '../../../src/course/questions/prediction-q
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { released } from '../../compatibility/samples.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
-import { answered, noonOf, on, predicted } from '../../tui/progress/learner.ts'
+import { answered, noonOf, on, predicted } from '../../tui/screens/progress/learner.ts'
 
 const { index } = course
 const ideas = ideasOf(index)

@@ -5,7 +5,7 @@ import { indexWithArchivedIdeas } from '../../../src/course/migrations/archived-
 import { folderWith } from '../../cli/folder-with.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
-import { answered, progressOf } from '../../tui/progress/learner.ts'
+import { answered, progressOf } from '../../tui/screens/progress/learner.ts'
 import { tinyCourseFolder } from '../tiny-course.ts'
 import { refusal, tinyLesson } from '../tiny-lesson.ts'
 

@@ -16,7 +16,7 @@ import { startTerminal } from '../../e2e/terminal.ts'
 import { temporary } from '../../e2e/tutor.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { environmentIn } from '../../support/environment.ts'
-import { answered } from '../../tui/progress/learner.ts'
+import { answered } from '../../tui/screens/progress/learner.ts'
 
 const whole = readFileSync(join('archive', ARCHIVE_FILE))
 const SENTENCE = 'the archive of earlier courses is missing or damaged; install netsplit again'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { predictionOrderOf, withCatchAllsLast } from '../../../src/course/questions/shuffle.ts'
-import { optionOrderOf } from '../../../src/tui/question/quiz-state.ts'
+import { optionOrderOf } from '../../../src/tui/screens/question/quiz-state.ts'
 
 const optionsOf = (...texts) => texts.map(say => ({ say }))
 

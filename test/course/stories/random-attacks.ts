@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { initialHandsOnState } from '../../../src/tui/hands-on/opening.ts'
-import { choicesOf, press, startWalk, take } from '../../../src/tui/hands-on/walk.ts'
-import { whyHandsOnIsClosed } from '../../../src/tui/lesson/fault-keys.ts'
+import { initialHandsOnState } from '../../../src/tui/screens/hands-on/opening.ts'
+import { choicesOf, press, startWalk, take } from '../../../src/tui/screens/hands-on/walk.ts'
+import { whyHandsOnIsClosed } from '../../../src/tui/screens/lesson/fault-keys.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sweepSize } from '../../support/sample.ts'
 import { Trial } from '../../tui/app/trial.ts'
-import { openForExperiment } from '../../tui/hands-on/open-pages.ts'
-import { solveByKeys } from '../../tui/lesson/solve-by-keys.ts'
+import { openForExperiment } from '../../tui/screens/hands-on/open-pages.ts'
+import { solveByKeys } from '../../tui/screens/lesson/solve-by-keys.ts'
 
 export const openPage = (chapter, pageId, { solved = false } = {}) => {
   const trial = new Trial(bundledCourse)

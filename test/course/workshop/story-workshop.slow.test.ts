@@ -8,7 +8,7 @@ import { folderWith } from '../../cli/folder-with.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../../tui/app/trial.ts'
-import { answer } from '../../tui/quiz/answering.ts'
+import { answer } from '../../tui/screens/quiz/answering.ts'
 import { refusal } from '../tiny-lesson.ts'
 import { readTinyStory, tinyStoryFolder } from '../tiny-story.ts'
 

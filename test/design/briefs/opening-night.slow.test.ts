@@ -5,8 +5,8 @@ import { describePartInFull } from '../../../src/design/explaining/facts.ts'
 import { MECHANISMS, mechanismTextsOf } from '../../../src/design/explaining/mechanisms.ts'
 import { plannedSystemOf } from '../../../src/design/pictures/planned-system.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
-import { legendOf } from '../../../src/tui/diagram/system/legend.ts'
-import { systemInWords } from '../../../src/tui/diagram/system/words.ts'
+import { legendOf } from '../../../src/tui/stage/diagram/system/legend.ts'
+import { systemInWords } from '../../../src/tui/stage/diagram/system/words.ts'
 import { driveBrief, everyDesign, passesQuickly, resultOn, storyOf } from './brief-driver.ts'
 
 const { lastRound, choose, design, judge, day, explain } = driveBrief('opening-night')

@@ -23,7 +23,7 @@ const failuresOf = trials => trials.filter(({ problems }) => problems.length > 0
 const seedsFor = (at, count) => Array.from({ length: count }, (_, nth) => at * count + nth)
 
 test('random scripts use every command, and every rule that can be broken is tried', () => {
-  // These two exist only in a lab with an operated machine, and `test/tui/lesson/routine.test.ts` tries them there.
+  // These two exist only in a lab with an operated machine, and `test/tui/screens/lesson/routine.test.ts` tries them there.
   const ofRoutines = ['operate', 'choose']
   expect([...REQUESTS, ...ALL_FAULTS, ...ofRoutines]).toEqual(expect.arrayContaining(Object.keys(COMMAND_SYNTAX)))
   // A quorum of all replicas can stop progress, but breaks no promise of safety.

@@ -4,7 +4,7 @@ import { PLAIN_STAGING } from '../../../src/engine/player/direction.ts'
 import { extendForecast } from '../../../src/engine/player/extend-forecast.ts'
 import { momentOf, startForecast } from '../../../src/engine/player/forecast.ts'
 import { finalMomentOf, nextStopAfter } from '../../../src/engine/player/stops.ts'
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 import { CRASH_RULE, labWith, READ_GOAL } from './toy-game.ts'
 
 /** A message takes 100 ms each way. `direct` replaces the direction of a page with the goal. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { reportOutcomes } from '../../../src/engine/player/outcomes/report.ts'
-import { gameOf } from '../../../src/tui/lesson/lesson-state.ts'
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { gameOf } from '../../../src/tui/screens/lesson/lesson-state.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 import { CRASH_RULE, labWith, openMoves, openSwitches, play } from './toy-game.ts'
 
 const reportOn = (game, limit = 1000) => runToCompletion(reportOutcomes(game, { limit, seed: 1 }))

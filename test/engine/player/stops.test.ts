@@ -5,7 +5,7 @@ import { startForecast } from '../../../src/engine/player/forecast.ts'
 import { makeMove } from '../../../src/engine/player/lab-keys.ts'
 import { createStageRun } from '../../../src/engine/player/stage-run.ts'
 import { finalMomentOf, sessionAt } from '../../../src/engine/player/stops.ts'
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 
 const FREE_PLAY = { ...PLAIN_STAGING, kind: 'free-play', moves: 'at-once', playsToResult: false }
 

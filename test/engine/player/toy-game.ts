@@ -1,4 +1,4 @@
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 
 export const labWith = goal => `
 nodes: { alice: { role: client }, bob: { role: client }, n1: { role: store } }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { isAtFinalMoment } from '../../../src/engine/player/playback.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../../tui/app/trial.ts'
-import { openToy } from '../../tui/lesson/toy-lesson.ts'
+import { openToy } from '../../tui/screens/lesson/toy-lesson.ts'
 import { CRASH_RULE, openMoves, openSwitches, play } from './toy-game.ts'
 
 it('the first move of the solution gets no reproach, even if it is listed as a wrong attempt', () => {

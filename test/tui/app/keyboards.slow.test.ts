@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-course.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
-import { openToy, TOY_LAB } from '../lesson/toy-lesson.ts'
+import { openToy, TOY_LAB } from '../screens/lesson/toy-lesson.ts'
 import { Trial } from './trial.ts'
 
 const course = bundledCourse

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { allLessons, askedQuestionIds, traitsOf } from '../../../src/course/catalogue/course.ts'
+import { loadQuestion } from '../../../src/tui/app/effects/load-question.ts'
 import { ESCAPE_WITHDRAWN } from '../../../src/tui/terminal/key.ts'
-import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
-import { quizOf } from '../quiz/answering.ts'
+import { quizOf } from '../screens/quiz/answering.ts'
 import { Trial } from './trial.ts'
 
 const pointedRows = trial => trial.rows.filter(row => row.includes('›'))

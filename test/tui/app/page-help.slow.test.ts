@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { keyScopesOf } from '../../../src/tui/app/current-screen.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
-import { keymap } from '../../../src/tui/keymap.ts'
-import { isActionAvailable } from '../../../src/tui/lesson/page-actions.ts'
+import { isActionAvailable } from '../../../src/tui/screens/lesson/page-actions.ts'
+import { keymap } from '../../../src/tui/widgets/keymap.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { keyMessage, Trial } from './trial.ts'
 

@@ -1,4 +1,4 @@
-import { layoutOf } from '../../../src/tui/screen/layout.ts'
+import { layoutOf } from '../../../src/tui/widgets/screen/layout.ts'
 
 export const SIZES = [
   { columns: 100, rows: 14 },

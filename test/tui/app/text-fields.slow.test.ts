@@ -3,9 +3,9 @@ import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
-import { createTheme } from '../../../src/tui/theme.ts'
+import { createTheme } from '../../../src/tui/terminal/theme.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
-import { quizOf } from '../quiz/answering.ts'
+import { quizOf } from '../screens/quiz/answering.ts'
 import { Trial } from './trial.ts'
 
 const lesson = course.lesson('cap/consistency')

@@ -20,17 +20,17 @@ import {
   isScreenPlaying,
   pendingSearchOf,
 } from '../../../src/tui/app/current-screen.ts'
+import { loadMistakes, loadQuestion, loadTrackRecap } from '../../../src/tui/app/effects/load-question.ts'
 import { type AppModel, type AppScreen, createAppModel, currentScreen } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/open-route.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
-import { isAttack } from '../../../src/tui/hands-on/hands-on-state.ts'
-import type { LessonState } from '../../../src/tui/lesson/lesson-state.ts'
-import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
-import type { AppEffect } from '../../../src/tui/screen/effect.ts'
-import { layoutOf } from '../../../src/tui/screen/layout.ts'
-import type { Size } from '../../../src/tui/size.ts'
-import { createTheme, type Theme } from '../../../src/tui/theme.ts'
-import { loadMistakes, loadQuestion, loadTrackRecap } from '../../../src/tutor/load-question.ts'
+import { isAttack } from '../../../src/tui/screens/hands-on/hands-on-state.ts'
+import type { LessonState } from '../../../src/tui/screens/lesson/lesson-state.ts'
+import type { SandboxState } from '../../../src/tui/screens/sandbox/sandbox-state.ts'
+import type { Size } from '../../../src/tui/terminal/size.ts'
+import { createTheme, type Theme } from '../../../src/tui/terminal/theme.ts'
+import type { AppEffect } from '../../../src/tui/widgets/screen/effect.ts'
+import { layoutOf } from '../../../src/tui/widgets/screen/layout.ts'
 import { menuMessagesAfter, screenText } from './screen-text.ts'
 
 export const plainTheme = createTheme({ colour: false, unicode: true })

@@ -3,11 +3,11 @@ import { chartPicturesOf } from '../../../src/engine/lab/panels/charts.ts'
 import { LabSession } from '../../../src/engine/lab/session/session.ts'
 import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { createStageRun } from '../../../src/engine/player/stage-run.ts'
-import { plainText } from '../../../src/tui/line.ts'
-import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { drawStage } from '../../../src/tui/stage/stage.ts'
-import { createTheme } from '../../../src/tui/theme.ts'
+import { plainText } from '../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../src/tui/terminal/theme.ts'
+import { layoutOf } from '../../../src/tui/widgets/screen/layout.ts'
 
 const plain = createTheme({ colour: false, unicode: true })
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { parseKnobsAndScript } from '../../../src/engine/lab/language/script-text.ts'
 import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/engine/player/stage-run.ts'
-import { plainText } from '../../../src/tui/line.ts'
 import { sequenceDiagramViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawMapWithPositions } from '../../../src/tui/stage/map/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map/map-of-run.ts'
-import { createTheme } from '../../../src/tui/theme.ts'
+import { plainText } from '../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../src/tui/terminal/theme.ts'
 import { courseLabs } from '../../support/course-labs.ts'
 import { sampled } from '../../support/course-sample.ts'
 

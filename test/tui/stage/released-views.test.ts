@@ -3,8 +3,8 @@ import type { ShowEntry } from '../../../src/course/lesson/page.ts'
 import { parsePages } from '../../../src/course/lesson/parse-pages.ts'
 import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { createStageRun } from '../../../src/engine/player/stage-run.ts'
-import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
+import { layoutOf } from '../../../src/tui/widgets/screen/layout.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 
 const WORDS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes']

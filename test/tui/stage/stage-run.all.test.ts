@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
-import { openToy, TOY_LAB } from '../lesson/toy-lesson.ts'
+import { openToy, TOY_LAB } from '../screens/lesson/toy-lesson.ts'
 
 const course = bundledCourse
 

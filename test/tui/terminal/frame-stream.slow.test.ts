@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isAtLeast, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { FrameStream } from '../../../src/tui/terminal/frame-stream.ts'
+import { isAtLeast, MIN_TERMINAL_SIZE } from '../../../src/tui/widgets/screen/layout.ts'
 import { painted } from '../../support/painted.ts'
 
 const ESC = '\x1b'

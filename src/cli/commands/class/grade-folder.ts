@@ -17,7 +17,7 @@ import {
   UNREADABLE_FOLDER_MESSAGE,
   unreadableFolders,
 } from '../../../files/list-files.ts'
-import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
 import { idsOfTracksAndLessons, requireKnownName, requireLearnTarget } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'

@@ -4,7 +4,7 @@ import { describeOutage, OUTAGE_ADVICE, type ToldFinding } from '../../../design
 import { describeRule } from '../../../design/explaining/describe-rule.ts'
 import type { Needs } from '../../../design/judging/needs.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
-import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { pathArgument } from '../../command-lines.ts'
 import { formatTable } from '../../format-table.ts'
 import { wrapParagraph } from '../../plain-text.ts'

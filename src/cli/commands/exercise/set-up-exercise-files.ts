@@ -13,7 +13,11 @@ import {
   prepareWorkspace,
   tryReadSolutionText,
 } from '../../../exercise/workspace.ts'
-import { languageToContinueIn, rememberedLanguage, resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
+import {
+  languageToContinueIn,
+  rememberedLanguage,
+  resolveExerciseLocation,
+} from '../../../tui/app/effects/exercise-location.ts'
 import { lessonsOption, pathArgument } from '../../command-lines.ts'
 import type { CommandContext } from '../../context.ts'
 import { UsageError } from '../../usage-error.ts'

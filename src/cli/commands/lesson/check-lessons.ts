@@ -2,8 +2,8 @@ import { coursePartsToCheck } from '../../../course/authoring/check-course.ts'
 import type { CoursePart } from '../../../course/authoring/course-part.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { createLabEvaluator, type LabEvaluator } from '../../../engine/lab/tasks/lab-evaluator.ts'
-import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
-import { findPageProblems, findPageWarnings } from '../../../tui/page-check/page-problems.ts'
+import { findPageProblems, findPageWarnings } from '../../../tui/screens/lesson/check/page-problems.ts'
+import { keysThatLabsCannotBind } from '../../../tui/widgets/keymap.ts'
 
 /**
  * Adds the rules that need the UI's code: a lab must not bind a reserved key, and a page must fit the screen. The

@@ -13,12 +13,12 @@ import type { ExplorationOptions } from '../../../engine/player/outcomes/explore
 import type { OutcomeReport } from '../../../engine/player/outcomes/report.ts'
 import type { ContentError } from '../../../files/content-error.ts'
 import type { AppScreen } from '../../../tui/app/model.ts'
-import { lessonStateOf } from '../../../tui/lesson/lesson-state.ts'
-import { hasRoomForVerdict } from '../../../tui/page-check/page-problems.ts'
-import { furtherKeysOf, reportPageOutcomes } from '../../../tui/page-check/play-page.ts'
-import { reportTaskOutcomes } from '../../../tui/sandbox/experiment-outcomes.ts'
-import { openExperiment } from '../../../tui/sandbox/sandbox-state.ts'
-import { hasRoomInExperiment } from '../../../tui/sandbox/sandbox-words.ts'
+import { hasRoomForVerdict } from '../../../tui/screens/lesson/check/page-problems.ts'
+import { furtherKeysOf, reportPageOutcomes } from '../../../tui/screens/lesson/check/play-page.ts'
+import { lessonStateOf } from '../../../tui/screens/lesson/lesson-state.ts'
+import { reportTaskOutcomes } from '../../../tui/screens/sandbox/experiment-outcomes.ts'
+import { openExperiment } from '../../../tui/screens/sandbox/sandbox-state.ts'
+import { hasRoomInExperiment } from '../../../tui/screens/sandbox/sandbox-words.ts'
 
 export type PlayablePart = Pick<CoursePart, 'load' | 'labFiles'>
 

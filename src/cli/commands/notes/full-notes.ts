@@ -1,7 +1,7 @@
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
-import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
+import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/terminal/glyphs.ts'
 import { commandLineForTerm } from '../../command-lines.ts'
 import { renderContents } from './contents.ts'
 import type { LessonPrintOptions } from './lesson-notes.ts'

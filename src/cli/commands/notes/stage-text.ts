@@ -1,11 +1,11 @@
 import type { ShowEntry } from '../../../course/lesson/page.ts'
 import type { StageRun } from '../../../engine/player/stage-run.ts'
-import { type Line, plainText } from '../../../tui/line.ts'
-import { PICTURE_LAYOUT } from '../../../tui/screen/layout.ts'
 import { storyForShowList } from '../../../tui/stage/logs.ts'
 import { layOutStage, storyViewOf } from '../../../tui/stage/stage.ts'
 import { storyRows } from '../../../tui/stage/story-rows.ts'
-import type { Theme } from '../../../tui/theme.ts'
+import { type Line, plainText } from '../../../tui/terminal/line.ts'
+import type { Theme } from '../../../tui/terminal/theme.ts'
+import { PICTURE_LAYOUT } from '../../../tui/widgets/screen/layout.ts'
 
 /**
  * The panels are designed for the height of an 80x24 terminal. In print no prose stands beside them, so they are wider.

@@ -2,7 +2,7 @@ import { type InlineText, type ProseBlock, paragraphBlock } from '../../../cours
 import type { GradableQuestion } from '../../../course/play/gradable-question.ts'
 import type { TaskOf } from '../../../course/play/task.ts'
 import type { Goal } from '../../../engine/lab/definition/tasks.ts'
-import { optionOrderOf } from '../../../tui/question/quiz-state.ts'
+import { optionOrderOf } from '../../../tui/screens/question/quiz-state.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 
 export const inlineCode = (text: string): InlineText => ({ text, style: 'code' })

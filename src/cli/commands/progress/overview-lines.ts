@@ -1,12 +1,17 @@
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
-import type { NextStep } from '../../../tui/home/next-step.ts'
-import { plainText } from '../../../tui/line.ts'
-import { drawGrid, layOutGrid } from '../../../tui/progress/idea-grid.ts'
-import { drawCounts } from '../../../tui/progress/idea-wording.ts'
-import type { ProgressSource } from '../../../tui/progress/progress-state.ts'
-import { describeThingToDo, NEXT_HEADING, type ThingToDo, thingsToDo } from '../../../tui/progress/things-to-do.ts'
-import { createTheme } from '../../../tui/theme.ts'
+import type { NextStep } from '../../../tui/screens/home/next-step.ts'
+import { drawGrid, layOutGrid } from '../../../tui/screens/progress/idea-grid.ts'
+import { drawCounts } from '../../../tui/screens/progress/idea-wording.ts'
+import type { ProgressSource } from '../../../tui/screens/progress/progress-state.ts'
+import {
+  describeThingToDo,
+  NEXT_HEADING,
+  type ThingToDo,
+  thingsToDo,
+} from '../../../tui/screens/progress/things-to-do.ts'
+import { plainText } from '../../../tui/terminal/line.ts'
+import { createTheme } from '../../../tui/terminal/theme.ts'
 import { lessonsOption } from '../../command-lines.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { shellQuote } from '../../shell-quote.ts'

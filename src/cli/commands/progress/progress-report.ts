@@ -7,7 +7,7 @@ import { nextReviewOf } from '../../../course/review/due.ts'
 import { allMissesOf } from '../../../course/review/misses.ts'
 import { reviewScheduleOf } from '../../../course/review/schedule.ts'
 import { runToCompletion } from '../../../engine/kernel/sliced.ts'
-import type { ProgressSource } from '../../../tui/progress/progress-state.ts'
+import type { ProgressSource } from '../../../tui/screens/progress/progress-state.ts'
 import type { CommandContext } from '../../context.ts'
 import type { ProgressReport } from './format-progress.ts'
 import { recommendationsOf } from './recommendations.ts'
@@ -18,9 +18,9 @@ const detailsOf = async (
   source: ProgressSource,
 ): Promise<Pick<ProgressReport, 'record' | 'achievements' | 'mistakes'>> => {
   const { sandboxLabSummariesOf } = await import('../../../course/labs/labs.ts')
-  const { loadMistakes } = await import('../../../tutor/load-question.ts')
+  const { loadMistakes } = await import('../../../tui/app/effects/load-question.ts')
   const { achievementsOf } = await import('./achievements.ts')
-  const { sectionsOfRecord } = await import('../../../tui/progress/record-lines.ts')
+  const { sectionsOfRecord } = await import('../../../tui/screens/progress/record-lines.ts')
   const { progress } = source
   return {
     record: sectionsOfRecord(source),

@@ -7,7 +7,7 @@ import { type Change, NUMBER_EDIT, type NumberEdit, scanChange } from '../../../
 import { isKnownEntry, scanNodeSet } from '../../../engine/lab/language/node-set.ts'
 import type { Baseline } from '../../../engine/lab/scene/baseline.ts'
 import { findNumber } from '../../../engine/lab/what-if/numbers.ts'
-import { readNumber } from '../../../tui/question/read-number.ts'
+import { readNumber } from '../../../tui/screens/question/read-number.ts'
 import { ShownNameScanner } from '../../shown-name-scanner.ts'
 
 /** Digits, and the word after them unless it begins the next edit. */

@@ -6,7 +6,7 @@ import { warsModelOfProfile } from '../../../engine/lab/staleness/latency-profil
 import { stalenessReport } from '../../../engine/lab/staleness/trials.ts'
 import { latencyPercentilesOf } from '../../../engine/lab/sweep/lab-runs.ts'
 import { countsOf } from '../../../engine/lab/sweep/outcomes.ts'
-import { estimateStalenessInParallel, sweepLabInParallel } from '../../../tutor/parallel-sweep.ts'
+import { estimateStalenessInParallel, sweepLabInParallel } from '../../../tui/app/effects/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
 import { looksLikeRunCode } from '../../names.ts'

@@ -2,13 +2,13 @@ import { sum } from '../../../engine/kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
 /**
- * Copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`. Legacy pages were written for the
+ * Copied from `tui/widgets/screen/layout.ts`, because `course/` cannot import `tui/`. Legacy pages were written for the
  * terminal's full width, so they must be split to fit.
  */
 export const PROSE_COLUMNS_AT_80X24 = 30
 /**
  * The rows that a page's title and text share: 24, less 2 above the pane and 3 for the footer. Also copied from
- * `tui/screen/layout.ts`.
+ * `tui/widgets/screen/layout.ts`.
  */
 export const PROSE_ROWS_AT_80X24 = 19
 

@@ -5,7 +5,7 @@ import type { Fact, NodeView } from '../../../engine/kernel/view.ts'
 import type { Lab } from '../../../engine/lab/definition/lab.ts'
 import { valueWithNodeLabels, withNodeLabels } from '../../../engine/lab/naming/node-labels.ts'
 import { formatValueOrSiblings } from '../../../engine/lab/naming/value-text.ts'
-import { sanitizeLine } from '../../sanitize.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
 
 /** Ten characters are the text width of a 14-column card. */
 const wrapForCard = (text: string): string => text.replace(/(.{1,10})(?: |$)/g, '$1\n')

@@ -24,9 +24,9 @@ import { outcomeNameOf } from '../../../engine/lab/story/default-sentences.ts'
 import { declaredNounOf } from '../../../engine/player/hands-on/drops.ts'
 import { type DrawableRun, setupEndUsOf, shownStoryOf } from '../../../engine/player/stage-run.ts'
 import { wallClockUs } from '../../../engine/sim/clock.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import type { Style } from '../../theme.ts'
-import { stringWidth } from '../../width.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Style } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
 import {
   cardLinesOf,
   cleanCardLines,

@@ -1,8 +1,8 @@
 import { sum } from '../../../engine/kernel/sum.ts'
 import type { Gauge } from '../../../engine/lab/panels/shapes/gauges.ts'
-import { PARTIAL_BLOCKS } from '../../glyphs.ts'
-import type { Line, TextSpan } from '../../line.ts'
-import type { Theme } from '../../theme.ts'
+import { PARTIAL_BLOCKS } from '../../terminal/glyphs.ts'
+import type { Line, TextSpan } from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
 
 /** `max` is `width` columns long. Any value above zero is visible, however small. */
 export const barText = (

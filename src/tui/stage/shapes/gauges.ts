@@ -9,8 +9,8 @@ import {
   lineWidth,
   type TextSpan,
   truncateLine,
-} from '../../line.ts'
-import type { Theme } from '../../theme.ts'
+} from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
 import type { Panel } from '../panel.ts'
 import { drawGaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
 import { textSpanOfLabel } from './label.ts'

@@ -1,8 +1,8 @@
 import { sum } from '../../../engine/kernel/sum.ts'
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../../engine/lab/panels/shapes/grid.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import { stringWidth } from '../../width.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { stringWidth } from '../../terminal/width.ts'
 import { wrapLabel } from './label.ts'
 
 /** `x` and `width` are in terminal columns. */

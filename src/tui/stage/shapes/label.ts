@@ -1,10 +1,10 @@
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
-import type { Canvas } from '../../canvas.ts'
-import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../line.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import type { Theme } from '../../theme.ts'
-import { stringWidth } from '../../width.ts'
-import { wrapText } from '../../wrap-text.ts'
+import type { Canvas } from '../../terminal/canvas.ts'
+import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
+import { wrapText } from '../../terminal/wrap-text.ts'
 
 /** The text is sanitised, because it can come from a user's files. */
 export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedLabel): TextSpan => ({

@@ -1,8 +1,8 @@
 import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../../../engine/lab/panels/shapes/load.ts'
-import { Canvas } from '../../canvas.ts'
-import { verticalBarGlyphs } from '../../glyphs.ts'
-import { alignLeftAndRight, type Line, line } from '../../line.ts'
-import type { Theme } from '../../theme.ts'
+import { Canvas } from '../../terminal/canvas.ts'
+import { verticalBarGlyphs } from '../../terminal/glyphs.ts'
+import { alignLeftAndRight, type Line, line } from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 

@@ -1,6 +1,6 @@
 import type { Mark, MarksShape } from '../../../engine/lab/panels/shapes/marks.ts'
-import { Canvas } from '../../canvas.ts'
-import type { Theme } from '../../theme.ts'
+import { Canvas } from '../../terminal/canvas.ts'
+import type { Theme } from '../../terminal/theme.ts'
 import type { Panel } from '../panel.ts'
 
 const ROWS = 2

@@ -5,10 +5,10 @@ import {
   type PathLink,
   type PathRow,
 } from '../../../engine/lab/panels/shapes/path.ts'
-import type { Canvas } from '../../canvas.ts'
-import { plainText, truncateLine } from '../../line.ts'
-import type { Theme } from '../../theme.ts'
-import { stringWidth } from '../../width.ts'
+import type { Canvas } from '../../terminal/canvas.ts'
+import { plainText, truncateLine } from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
 import { textSpanOfLabel } from './label.ts'
 
 export interface PathLayout {

@@ -1,9 +1,9 @@
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { PointMark } from '../../../engine/lab/panels/shapes/spans.ts'
-import { Canvas } from '../../canvas.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import type { Style, Theme } from '../../theme.ts'
-import { stringWidth } from '../../width.ts'
+import { Canvas } from '../../terminal/canvas.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Style, Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
 import { chipOfLabel } from './label.ts'
 import { maxTextWidth, type PlacedSpanBar, type SpansScale } from './spans-scale.ts'
 

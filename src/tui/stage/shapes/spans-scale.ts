@@ -4,8 +4,8 @@ import {
   skippedUsBefore,
   type TimeAxis,
 } from '../../../engine/lab/panels/shapes/spans.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import { stringWidth } from '../../width.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { stringWidth } from '../../terminal/width.ts'
 
 /** `right` is exclusive. */
 export interface PlacedSpanBar {

@@ -10,10 +10,10 @@ import {
   skippedUsBefore,
   type TimeAxis,
 } from '../../../engine/lab/panels/shapes/spans.ts'
-import { clipLine, joinColumns, type Line, line } from '../../line.ts'
-import { sanitizeLine } from '../../sanitize.ts'
-import type { Theme } from '../../theme.ts'
-import { stringWidth } from '../../width.ts'
+import { clipLine, joinColumns, type Line, line } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
 import type { HeightRange, Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'

@@ -1,6 +1,6 @@
 import type { TextShape } from '../../../engine/lab/panels/shapes/text.ts'
-import { type Line, truncateLine } from '../../line.ts'
-import { wrapText } from '../../wrap-text.ts'
+import { type Line, truncateLine } from '../../terminal/line.ts'
+import { wrapText } from '../../terminal/wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 

@@ -1,9 +1,9 @@
 import { formatDurationUs } from '../../../engine/kernel/time.ts'
 import type { Wait, WaitsShape } from '../../../engine/lab/panels/shapes/waits.ts'
-import { Canvas } from '../../canvas.ts'
-import { verticalBarGlyphs } from '../../glyphs.ts'
-import { type Line, line, truncateLine } from '../../line.ts'
-import type { Theme } from '../../theme.ts'
+import { Canvas } from '../../terminal/canvas.ts'
+import { verticalBarGlyphs } from '../../terminal/glyphs.ts'
+import { type Line, line, truncateLine } from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
 import type { Panel } from '../panel.ts'
 
 /** The axis, the legend and the queue. */

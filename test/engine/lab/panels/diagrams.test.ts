@@ -5,9 +5,9 @@ import { parseKnobsAndScript } from '../../../../src/engine/lab/language/script-
 import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { createStageRun } from '../../../../src/engine/player/stage-run.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { registry } from '../mini-labs.ts'
 

@@ -5,9 +5,9 @@ import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { protocolsByName } from '../../../../src/engine/protocols/registry.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 
 const taxis = resolveLabWithBuiltIns(bundledCourse.lesson('base/soft-state').lab)

@@ -12,9 +12,9 @@ import { LabSession } from '../../../../src/engine/lab/session/session.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { attemptGoal } from '../../../../src/engine/lab/tasks/unreachable-goal.ts'
 import { protocolsByName } from '../../../../src/engine/protocols/registry.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 
 const guestList = bundledCourse.lesson('onward/raft').lab

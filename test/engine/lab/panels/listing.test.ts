@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 
 const theme = createTheme({ colour: false, unicode: true })

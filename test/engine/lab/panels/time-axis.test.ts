@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { registry } from '../mini-labs.ts'
 
 const pictureOf = (panel, script: string) => {

@@ -7,7 +7,7 @@ import { replayBaseline } from '../../../../src/engine/lab/what-if/replay.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { sampled } from '../../../support/course-sample.ts'
 import { sample } from '../../../support/sample.ts'
-import { lessonIds } from '../../../tui/what-if/stories.ts'
+import { lessonIds } from '../../../tui/screens/what-if/stories.ts'
 import { problemsOnOtherSeeds } from './other-seeds.ts'
 
 const idsForOtherSeeds = sample(sampled.labs(lessonIds), 2)

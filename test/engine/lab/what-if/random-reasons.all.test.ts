@@ -6,7 +6,7 @@ import { replayWithChange } from '../../../../src/engine/lab/what-if/replay.ts'
 import { Choices } from '../../../support/choices.ts'
 import { sampled } from '../../../support/course-sample.ts'
 import { sample, sweepSize } from '../../../support/sample.ts'
-import { lessonIds, randomChange, storiesOf } from '../../../tui/what-if/stories.ts'
+import { lessonIds, randomChange, storiesOf } from '../../../tui/screens/what-if/stories.ts'
 import { checkReason } from './check-reason.ts'
 
 it.each(sample(sampled.labs(lessonIds), 4, 'reasons'))(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { repeatKeyOf, sumUpRepeats } from '../../../../src/engine/lab/story/story-lines.ts'
-import { storiesOf } from '../../../tui/what-if/stories.ts'
+import { storiesOf } from '../../../tui/screens/what-if/stories.ts'
 
 it('lines that sum up different events are not repeats of each other', () => {
   const { story } = storiesOf('start/one-click')[0].before.view

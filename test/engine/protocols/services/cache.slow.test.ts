@@ -6,9 +6,9 @@ import { runLab } from '../../../../src/engine/lab/runner/run-lab.ts'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { cache } from '../../../../src/engine/protocols/services/cache.ts'
-import { plainText } from '../../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../../src/tui/stage/picture-panel.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bench } from '../../../support/driver.ts'
 
 const labWith = (config = {}, more = {}, store = { protocol: 'server' }, stores = ['db']) => {

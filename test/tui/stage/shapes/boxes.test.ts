@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { boxesPanel } from '../../../../src/tui/stage/shapes/boxes.ts'
 import { serversPanel } from '../../../../src/tui/stage/shapes/servers.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 
 const ascii = createTheme({ colour: false, unicode: false })
 

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { BranchRow, TreeNode } from '../../../../src/engine/lab/panels/shapes/tree.ts'
-import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import type { Panel } from '../../../../src/tui/stage/panel.ts'
 import { branchesPanel } from '../../../../src/tui/stage/shapes/branches.ts'
 import { poolPanel } from '../../../../src/tui/stage/shapes/pool.ts'
 import { stateDiagramPanel } from '../../../../src/tui/stage/shapes/states.ts'
 import { treePanel } from '../../../../src/tui/stage/shapes/tree.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 
 const theme = createTheme({ colour: false, unicode: true })
 const drawn = (panel: Panel, width = 46, height = 19) =>

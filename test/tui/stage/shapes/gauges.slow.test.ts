@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Gauge } from '../../../../src/engine/lab/panels/shapes/gauges.ts'
-import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { gaugesPanel } from '../../../../src/tui/stage/shapes/gauges.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 
 const ascii = createTheme({ colour: false, unicode: false })
 const panelOf = (gauges: readonly Gauge[]) => gaugesPanel({ kind: 'gauges', gauges })

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { GridShape } from '../../../../src/engine/lab/panels/shapes/grid.ts'
-import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { gridPanel } from '../../../../src/tui/stage/shapes/grid.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 
 const ascii = createTheme({ colour: false, unicode: false })
 const draw = (shape: GridShape, width: number, height: number): string[] =>

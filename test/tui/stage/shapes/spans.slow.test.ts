@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SpansShape } from '../../../../src/engine/lab/panels/shapes/spans.ts'
-import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { timeSpansPanel } from '../../../../src/tui/stage/shapes/spans.ts'
-import { createTheme } from '../../../../src/tui/theme.ts'
+import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
+import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 
 const text = fc.constantFrom('', 'read x', '日本語 の値', '\x1b[2J\n', 'a long text '.repeat(9))
 const time = fc.nat(2000)

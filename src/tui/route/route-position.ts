@@ -1,6 +1,0 @@
-import { positionOnRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-
-export const formatRoutePosition = (route: Route, page: RoutePageRef): string => {
-  const { position, count } = positionOnRoute(route, page)
-  return `page ${position} of ${count}`
-}

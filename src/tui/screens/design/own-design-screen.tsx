@@ -1,0 +1,131 @@
+import type { ReactNode } from 'react'
+import {
+  boundsOf,
+  numberOf,
+  percentDoneOf,
+  untestedPromisesOf,
+} from '../../../design/briefs/own-design/review-design.ts'
+import { omissionsOf } from '../../../design/briefs/own-design/summarise-review.ts'
+import { isUndecided } from '../../../design/explaining/day-result.ts'
+import { describeLength, formatBound, shortestBoundOf } from '../../../design/explaining/describe-long-faults.ts'
+import { SEEDS } from '../../../design/judge-design.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { StyledText } from '../../widgets/prose/styled-text.tsx'
+import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import { scrollWindowOf } from '../../widgets/screen/scroll.ts'
+import { drawFindings } from './own-design-findings.ts'
+import { drawDays, drawOwnPage, drawProblem } from './own-design-pages.ts'
+import { type OwnDesignState, selectedFindingOf, toldFindingsOf } from './own-design-state.ts'
+import { type Body, fitToScreen } from './page.ts'
+import { drawReport } from './report/report-body.ts'
+import { reportKeysOf } from './report/report-keys.ts'
+
+const keysOf = (state: OwnDesignState): readonly KeyHint[] => {
+  const { view, example } = state
+  const back = { key: 'esc', label: 'back', priority: 4 }
+  const watch = { key: 'space', label: 'watch', priority: 3 }
+  if (view.kind === 'day')
+    return [
+      ...(view.report ? reportKeysOf(view.report) : []),
+      { key: 'd', label: 'next day', short: 'day', priority: 2 },
+      back,
+    ]
+  const see = { key: 'enter', label: 'see it happen', short: 'see it', priority: 4 }
+  if (view.kind === 'finding') return [see, back]
+  if (view.kind === 'findings')
+    return [
+      ...(selectedFindingOf(state)
+        ? [{ key: '↑↓', label: 'choose', priority: 3 }, see, { key: '→', label: 'read', priority: 2 }]
+        : []),
+      { key: 'tab', label: 'days', priority: 4 },
+      ...(example ? [back] : []),
+    ]
+  if (view.kind === 'days')
+    return [
+      { key: '↑↓', label: 'choose', priority: 3 },
+      { key: 'enter', label: 'report', priority: 4 },
+      watch,
+      { key: 'tab', label: 'parts', priority: 2 },
+    ]
+  return [back]
+}
+
+/** A screen reader would read the screen again for each percent. */
+const SPOKEN_STEP_PERCENT = 25
+
+const boundOf = ({ days }: OwnDesignState) => shortestBoundOf(boundsOf(days.flatMap(day => day ?? [])))
+
+const verdictOf = (state: OwnDesignState, { theme }: ScreenContext) => {
+  const { own, days, running, error } = state
+  const [failed, count] = [days.filter(day => day?.result.examples.length).length, days.length]
+  const undecided = days.filter(day => day && isUndecided(day.result)).length
+  const percent = percentDoneOf(days)
+  const shown = theme.screenReader ? percent - (percent % SPOKEN_STEP_PERCENT) : percent
+  if (error !== null) return { style: 'bad', text: 'error in the file' } as const
+  if (running !== null) return { style: 'plain', text: `running: ${shown} %` } as const
+  if (failed === 0 && undecided > 0)
+    return { style: 'unknown', text: `${undecided} of ${count} days undecided` } as const
+  if (failed > 0) return { style: 'bad', text: `${failed} of ${count} days fail` } as const
+  const [untested] = untestedPromisesOf(
+    own,
+    days.flatMap(day => day ?? []),
+  )
+  if (untested) return { style: 'unknown', text: `promise ${numberOf(own, untested)} never tested` } as const
+  const bound = boundOf(state)
+  return { style: 'ok', text: bound ? `passes faults up to ${formatBound(bound)}` : `all ${count} days pass` } as const
+}
+
+const hintOf = (state: OwnDesignState): string => {
+  const { own, days, running, error, example, view } = state
+  if (error !== null) return 'Correct the file and save it.'
+  const bound = running ? undefined : boundOf(state)
+  // A page without findings has the whole verdict.
+  if (bound && (view.kind === 'days' || selectedFindingOf(state)))
+    return describeLength(bound, `Promise ${numberOf(own, bound.promise)}`)
+  if (example) return `To edit it: netsplit design new FILE --from ${example}`
+  const [omission] = view.kind === 'days' && days.every(day => day?.result.passes) ? omissionsOf(own) : []
+  return running
+    ? `A day passes only if all its ${SEEDS.length} runs do.`
+    : (omission ?? 'Each time you save the file, the days run again.')
+}
+
+const statusOf = (state: OwnDesignState): string => {
+  const [findings, selected] = [toldFindingsOf(state), selectedFindingOf(state)]
+  if (state.view.kind === 'parts') return 'parts'
+  return selected ? `finding ${findings.indexOf(selected) + 1} of ${findings.length}` : 'findings'
+}
+
+const drawBody = (state: OwnDesignState, context: ScreenContext): Body & { readonly keys?: readonly KeyHint[] } => {
+  const { view } = state
+  if (view.kind === 'day' && view.report) return drawReport(view.report, context)
+  const page = drawOwnPage(state, context)
+  if (page) return scrollWindowOf(page, context, state.scrolledRows)
+  return {
+    lines: view.kind === 'days' ? drawDays(state, context) : drawFindings(state, drawProblem(state, context), context),
+  }
+}
+
+export const OwnDesignScreen = ({ context, state }: ScreenComponentProps<OwnDesignState>): ReactNode => {
+  const { view, own, cursor, days } = state
+  const { subtitle, lines, keys = [] } = drawBody(state, context)
+  const name = view.kind === 'day' && days[cursor] ? `: ${days[cursor].id}` : ''
+  const verdict = verdictOf(state, context)
+  const hint = view.kind === 'days' || view.kind === 'findings' ? hintOf(state) : null
+  const notice = context.notice ?? hint
+  return (
+    <Screen
+      context={context}
+      title={sanitizeLine(own.title)}
+      status={
+        view.kind === 'day' || view.kind === 'days' ? `day ${cursor + 1} of ${days.length}${name}` : statusOf(state)
+      }
+      indicator={<StyledText style={verdict.style}>{` ${verdict.text}`}</StyledText>}
+      subtitle={subtitle && fitToScreen([subtitle], context)[0]}
+      fullWidthLines={fitToScreen(lines, context)}
+      notice={notice && sanitizeLine(notice)}
+      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state)]}
+    />
+  )
+}

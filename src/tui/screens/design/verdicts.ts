@@ -1,0 +1,20 @@
+import { type DayResult, isUndecided } from '../../../design/explaining/day-result.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import type { Theme, Tone } from '../../terminal/theme.ts'
+
+export type Verdict = 'passed' | 'failed' | 'undecided'
+
+export const VERDICT_TONES: Readonly<Record<Verdict, Tone>> = { passed: 'ok', failed: 'bad', undecided: 'unknown' }
+
+export const verdictIf = (passes: boolean): Verdict => (passes ? 'passed' : 'failed')
+
+export const verdictOf = (result: DayResult): Verdict => (isUndecided(result) ? 'undecided' : verdictIf(result.passes))
+
+export const markOf = (verdict: Verdict, { glyph, screenReader }: Theme): string =>
+  (screenReader
+    ? { passed: 'Passed:', failed: 'Failed:', undecided: 'No verdict:' }
+    : { passed: glyph.ok, failed: glyph.bad, undecided: '?' })[verdict]
+
+/** The mark and a blank, in the verdict's colour. */
+export const markLine = (verdict: Verdict, theme: Theme): Line =>
+  line(`${markOf(verdict, theme)} `, VERDICT_TONES[verdict])

@@ -1,0 +1,87 @@
+import type { ReactNode } from 'react'
+import { deeperLessonsOf } from '../../../course/catalogue/deeper-lessons.ts'
+import { headingOf } from '../../../course/lesson/heading.ts'
+import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { isFullWidthPage } from '../../../course/lesson/to-remember-page.ts'
+import { currentPageOf } from '../../../course/play/page-position.ts'
+import { MAX_PROSE_COLUMNS } from '../../terminal/wrap-text.ts'
+import { Lines } from '../../widgets/prose/lines.tsx'
+import { proseLines } from '../../widgets/prose/prose-lines.ts'
+import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
+import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
+import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import { switchListOf } from '../lesson/lesson-tools.ts'
+import { moreHeadingOf } from '../lesson/page-more.ts'
+import { pageStageOf } from '../lesson/page-run.ts'
+import { layOutPageStage } from '../lesson/page-stage.ts'
+import type { MenuState } from './menus.ts'
+
+type MoreState = Extract<MenuState, { readonly kind: 'more' }>
+
+/** A tool's names are too long for the narrow pane. */
+const hasStage = (state: LessonState, { openText }: MoreState): boolean =>
+  typeof openText === 'string' && currentPageOf(state).showList.length > 0 && !isFullWidthPage(currentPageOf(state))
+
+const columnsOf = (state: LessonState, menu: MoreState, { size }: ScreenContext): number =>
+  hasStage(state, menu) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, bodyColumnsOf(size))
+
+const textOf = ({ openText }: MoreState, state: LessonState): { title: string; blocks: readonly ProseBlock[] } => {
+  const { lesson } = state
+  const { more, moreSubject } = currentPageOf(state)
+  if (openText === 'sources')
+    return { title: `Sources: ${headingOf(lesson)}`, blocks: lesson.sources.map(({ cite }) => paragraphBlock(cite)) }
+  if (openText === 'further-reading' || openText === null) return { title: moreHeadingOf(moreSubject), blocks: more }
+  return { title: `This lesson's switches in ${openText.name}`, blocks: [switchListOf(openText)] }
+}
+
+export const furtherReadingViewOf = (menu: MoreState, state: LessonState, context: ScreenContext): PagedView => {
+  const { size, theme, focus } = context
+  const layout = layoutOf(size)
+  const { rows } = layout
+  const { title: id, blocks } = textOf(menu, state)
+  const columns = columnsOf(state, menu, context)
+  const text: PagedText = { id, lines: proseLines(blocks, columns, theme.screenReader), rows, use: 'article' }
+  if (!hasStage(state, menu)) return { text, columns }
+  const { height, draw } = layOutPageStage(
+    pageStageOf({ ...state, stageMode: 'default', isReadingMore: true }),
+    layout,
+    theme,
+  )
+  const isHidden = !layout.isSideBySide && focus === 'stage'
+  return { text: { ...text, isHidden, stage: { id, height, rows } }, columns, drawStage: draw }
+}
+
+const labelsOfMenu = (lesson: Lesson, { course }: ScreenContext): { label: string; short: string } => {
+  if (deeperLessonsOf(lesson, course).length > 0) return { label: 'lessons that go deeper', short: 'lessons' }
+  if (lesson.sources.length === 0) return { label: 'glossary', short: 'glossary' }
+  return { label: lesson.tools?.length ? 'real settings and sources' : 'sources', short: 'sources' }
+}
+
+export const FurtherReadingScreen = ({
+  context,
+  state,
+  menu,
+}: ScreenComponentProps<LessonState> & { readonly menu: MoreState }): ReactNode => {
+  const { text, columns, drawStage } = furtherReadingViewOf(menu, state, context)
+  const isAtEnd = !readsOn(text, context)
+  return (
+    <Screen
+      context={context}
+      title={textOf(menu, state).title}
+      notice={null}
+      prose={<Lines lines={wordsInView(text, context)} />}
+      proseColumns={columns}
+      stage={drawStage?.(stageTopOf(text, context)) ?? []}
+      readsOn={!isAtEnd}
+      commonKeyHints={[
+        { key: 'esc', label: 'back', priority: 2, isWayOn: isAtEnd },
+        ...(menu.openText === 'further-reading'
+          ? [{ key: 's', ...labelsOfMenu(state.lesson, context), priority: 1 }]
+          : []),
+      ]}
+    />
+  )
+}

@@ -1,0 +1,103 @@
+import { allLessons, type OptionalPageSummary } from '../../../course/catalogue/course.ts'
+import { lessonProgress } from '../../../course/learner/progress.ts'
+import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { unopenedPageAt } from '../../../course/play/opened-page.ts'
+import { whatIfsOfPage } from '../../../course/play/page-baseline.ts'
+import { storyAsking, storyJumpedFrom } from '../../../course/review/suggestions.ts'
+import { quizAfterLesson } from '../../../course/workshop/closing-quiz.ts'
+import { caseAfterLesson } from '../../../course/workshop/stand-in-cases.ts'
+import type { Lab } from '../../../engine/lab/definition/lab.ts'
+import type { WhatIfQuestion } from '../../../engine/lab/definition/tasks.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import type { DescribedMenuEntries } from '../../widgets/screen/menu.tsx'
+import { menuValueOf } from '../../widgets/screen/menu-value.ts'
+import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
+import { labelOfStepTo } from '../route/route-list.ts'
+import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
+import { lessonToOpenAfter } from './next-lesson.ts'
+import { listAfterLesson } from './next-step.ts'
+
+export interface LessonEndState {
+  readonly kind: 'lesson-end'
+  readonly lesson: Lesson
+  readonly lab: Lab
+}
+
+export const MOVE_ON_MENU_VALUE = 'move-on'
+export const WHAT_IF_MENU_VALUE = 'what-if'
+
+/** Pages that reveal the answer to a prediction are left out, because their titles would give it away. */
+const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPageSummary[] =>
+  allLessons(course)
+    .find(({ id }) => id === lesson)
+    ?.optionalPages.filter(({ task }) => task !== 'answer') ?? []
+
+/** A workshop moves on together, so it stops at a lesson's end only to offer optional pages. */
+export const showsLessonEnd = (context: ScreenContext, lesson: string): boolean =>
+  (context.workshop.role === 'alone' && !context.course.isWorkshopSelection) ||
+  offeredOptionalPages(context, lesson).length > 0
+
+/** Null if the home screen follows. Pass `finishedExercise` to get what follows that exercise of the lesson instead. */
+export const activityAfterLesson = (
+  context: ScreenContext,
+  lesson: string,
+  finishedExercise?: string,
+): NextActivity | null => {
+  if (nextPlannedExercise(context, lesson, finishedExercise))
+    return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
+  if (caseAfterLesson(context.course, lesson)) return { label: 'the next fallacy' }
+  if (quizAfterLesson(context.course, lesson)) return { label: 'the quiz' }
+  if (findTrackToRecap(context, lesson)) return { label: TRACK_RECAP_TITLE }
+  const list = listAfterLesson(context, lesson)
+  if (list !== undefined) return { label: list.practice ? labelOfStepTo(list.practice) : 'your route' }
+  const next = lessonToOpenAfter(context, lesson)
+  return next === undefined
+    ? null
+    : { label: next.title, isLesson: true, minutes: next.minutes, question: next.question }
+}
+
+/** From the latest page that asks one, because its story is the freshest in the learner's mind. */
+export const closingWhatIfOf = ({
+  lesson,
+  lab,
+}: LessonEndState): { readonly page: number; readonly question: WhatIfQuestion } | undefined =>
+  lesson.pages
+    .flatMap(({ optional, skipped, task }, page) =>
+      optional || skipped || task.kind === 'puzzle' || task.kind === 'answer'
+        ? []
+        : whatIfsOfPage(unopenedPageAt(lesson, lab, page))
+            .slice(0, 1)
+            .map(question => ({ page, question })),
+    )
+    .at(-1)
+
+export const lessonEndEntries = (context: ScreenContext, state: LessonEndState): DescribedMenuEntries => {
+  const { id } = state.lesson
+  const { pagesRead } = lessonProgress(context.progress, id)
+  const next = activityAfterLesson(context, id)
+  const story = storyAsking(id, context)
+  const question = closingWhatIfOf(state)?.question.ask
+  const extras = [
+    ...(question === undefined ? [] : [{ value: WHAT_IF_MENU_VALUE, label: question }]),
+    ...offeredOptionalPages(context, id).map(page => ({
+      value: `${page.position}`,
+      label: page.task === 'puzzle' ? `Puzzle: ${page.title}` : page.title,
+      ...(pagesRead.includes(page.id) && { suffix: ' read' }),
+    })),
+  ]
+  const moveOn = {
+    value: MOVE_ON_MENU_VALUE,
+    label: `Next: ${next?.label ?? 'the home screen'}`,
+    ...(next?.minutes && { suffix: `  ${next.minutes} min` }),
+    ...(next?.question && { detail: sanitizeLine(next.question) }),
+  }
+  const back = story
+    ? [{ value: menuValueOf('route', story.id), label: `Other open questions from "${story.title}"` }]
+    : []
+  const waysOn = storyJumpedFrom(id, context) ? [...back, moveOn] : [moveOn, ...back]
+  return [
+    ...waysOn.map((entry, index) => ({ ...entry, endsGroup: index === waysOn.length - 1 })),
+    ...extras.map((entry, index) => (index === 0 ? { ...entry, heading: 'Or stay a little, and go deeper' } : entry)),
+  ].map(entry => ({ ...entry, label: sanitizeLine(entry.label), about: '' }))
+}

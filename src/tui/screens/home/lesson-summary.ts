@@ -1,0 +1,117 @@
+import { allLessons } from '../../../course/catalogue/course.ts'
+import { countFinishedLessons } from '../../../course/learner/completion.ts'
+import { type LessonProgress, lessonProgress } from '../../../course/learner/progress.ts'
+import { isChapter, type Lesson } from '../../../course/lesson/lesson.ts'
+import { mainPath } from '../../../course/lesson/main-path.ts'
+import { formatReviewDay, nextReviewOf } from '../../../course/review/due.ts'
+import { isRetry, type QuestionHistory, questionHistories } from '../../../course/review/question-history.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
+import { type Line, line, lineWidth } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Size } from '../../terminal/size.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
+import { wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { drawProgressBar } from '../../widgets/screen/progress-bar.ts'
+
+const goalIdsOf = ({ pages }: Lesson): readonly string[] => [
+  ...new Set(mainPath(pages).flatMap(({ task, skipped }) => (task.kind === 'goal' && !skipped ? task.goals : []))),
+]
+
+const goalsLine = (lesson: Lesson, { goals }: LessonProgress, { glyph }: Theme): Line => {
+  const ids = goalIdsOf(lesson)
+  const reached = ids.filter(id => goals.has(id)).length
+  const text = `${reached < ids.length ? `${reached} of ` : ''}${formatCount(ids.length, 'goal')}`
+  return reached === 0 ? [] : [...line(`${glyph.ok} `, 'ok'), ...line(text)]
+}
+
+const puzzleLine = ({ puzzle }: Lesson, saved: LessonProgress, { glyph }: Theme): Line => {
+  if (puzzle === undefined || saved.puzzleMoves === null) return []
+  if (!saved.solvedUnaided) return line(`${glyph.hollowStar} puzzle solved with help`)
+  const tookTip = saved.tipsOpened.has(resolveLabWithBuiltIns(puzzle).puzzle!.id)
+  return [...line(`${glyph.star} `, 'highlight'), ...line(`puzzle solved${tookTip ? '' : ' without a tip'}`)]
+}
+
+const describeReturn = (
+  missed: readonly QuestionHistory[],
+  right: number,
+  { schedule, nowMs }: ScreenContext,
+): string => {
+  const due = schedule.filter(({ ownerId, questionId }) =>
+    missed.some(miss => miss.ownerId === ownerId && miss.questionId === questionId),
+  )
+  const next = nextReviewOf(due, nowMs)
+  if (next === null || due.length < missed.length) return ''
+  const [one, several] = right === 0 ? ['It', 'They'] : ['The other one', `The other ${due.length}`]
+  const when = next.questions.length === due.length ? formatReviewDay(next.inDays) : 'in your reviews'
+  return `${due.length === 1 ? `${one} comes` : `${several} come`} back ${when}.`
+}
+
+/** Names only what was done, so that somebody who skipped the tasks gets no row of zeros. */
+const recordLines = (lesson: Lesson, context: ScreenContext, columns: number): readonly Line[] => {
+  const { course, progress, theme } = context
+  const saved = lessonProgress(progress, lesson.id)
+  const answered = questionHistories(
+    allLessons(course).filter(({ id }) => id === lesson.id),
+    progress,
+  )
+  const missed = answered.filter(({ attempts }) => !attempts.findLast(attempt => !isRetry(attempt))?.right)
+  const right = answered.length - missed.length
+  const score = `${right} of ${formatCount(answered.length, 'answer')} right`
+  const parts = [
+    goalsLine(lesson, saved, theme),
+    puzzleLine(lesson, saved, theme),
+    answered.length === 0 ? [] : line(score),
+  ].filter(part => part.length > 0)
+  const remark =
+    parts.length === 0
+      ? 'Whenever you want to try it yourself, it is under "Lessons".'
+      : describeReturn(missed, right, context)
+  const row = parts.flatMap(part => [...line('   '), ...part]).slice(1)
+  return [
+    ...(parts.length > 1 && lineWidth(row) <= columns ? [row] : parts),
+    ...(remark === '' ? [] : wrapToWidth(line(remark, 'dim'), columns)),
+  ]
+}
+
+const BAR_COLUMNS = { min: 6, max: 48 }
+
+const chapterLines = (lesson: Lesson, { course, progress, theme }: ScreenContext, columns: number): readonly Line[] => {
+  const track = course.tracks.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id))
+  if (track === undefined) return []
+  const [finished, total] = [countFinishedLessons(track.lessons, progress), track.lessons.length]
+  const [title, count] = [sanitizeLine(track.title), `${finished} of ${formatCount(total, 'lesson')}`]
+  const cells = Math.min(BAR_COLUMNS.max, columns - stringWidth(`${title}    ${count}`))
+  if (theme.screenReader || cells < BAR_COLUMNS.min) return wrapToWidth(line(`${title}: ${count}`, 'dim'), columns)
+  return [
+    [...line(`${title}  `, 'dim'), ...drawProgressBar(finished, total, cells, theme), ...line(`  ${count}`, 'dim')],
+  ]
+}
+
+/** The recap, what the learner did, and how far the chapter has come. Blank rows give way if `rows` are too few. */
+export const lessonSummaryLines = (
+  lesson: Lesson,
+  context: ScreenContext,
+  { columns, rows }: Size,
+): readonly Line[] => {
+  const { theme } = context
+  const recap = (lesson.isExcerpt && lesson.workshop?.recap) || lesson.recap
+  const subject = isChapter(lesson) ? 'Chapter' : lesson.isExcerpt ? 'This part of the lesson is' : 'Lesson'
+  const { goals } = lessonProgress(context.progress, lesson.id)
+  const goalIds = goalIdsOf(lesson)
+  const hasSkippedAll = goalIds.length > 0 && !goalIds.some(id => goals.has(id))
+  const heading = hasSkippedAll
+    ? wrapToWidth(line(`${subject} read, with ${goalIds.length === 1 ? 'its goal' : 'its goals'} still open`), columns)
+    : [line(`${theme.glyph.ok} ${subject} finished`, 'ok')]
+  const blocks = [
+    heading,
+    wrapToWidth(line(sanitizeLine(recap), 'strong'), wrapWidthOf(columns, theme)),
+    recordLines(lesson, context, columns),
+    chapterLines(lesson, context, columns),
+  ]
+  const spaced = joinWithBlankRows(blocks)
+  return spaced.length <= rows ? spaced : blocks.flat()
+}

@@ -1,0 +1,218 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { pagePosition } from '../../../course/lesson/counted-pages.ts'
+import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { mainPath } from '../../../course/lesson/main-path.ts'
+import { findRoute } from '../../../course/route/route.ts'
+import { blankLine, type Line, line, plainText } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { MAX_PROSE_COLUMNS, wrapText, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
+import { Lines } from '../../widgets/prose/lines.tsx'
+import { StyledText } from '../../widgets/prose/styled-text.tsx'
+import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
+import { bodyColumnsOf, layoutOf, PAGE_TERMINAL_SIZE, PANE_GAP_COLUMNS } from '../../widgets/screen/layout.ts'
+import { heightOfMenu, indexOfHighlighted, Menu, type MenuMessage } from '../../widgets/screen/menu.tsx'
+import { type PagedText, stageInView, stageTopOf } from '../../widgets/screen/pager.ts'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import { RouteEndScreen } from '../route/route-end-screen.tsx'
+import { drawHomePane } from './home-pane.ts'
+import { lessonSummaryLines } from './lesson-summary.ts'
+import { type MenuState, type MenuView, menuViewOf } from './menus.ts'
+
+interface MenuScreenProps extends ScreenComponentProps<MenuState> {
+  readonly origin: LessonState | null
+  readonly lastLesson: LessonState | null
+  readonly send: (message: MenuMessage) => void
+}
+
+const drawMenuPreview = (
+  { context, state, lastLesson }: Omit<MenuScreenProps, 'send'>,
+  menu: MenuView,
+  rows: number,
+): readonly Line[] => {
+  const { size, theme } = context
+  const layout = layoutOf(size)
+  const entry = menu.entries[indexOfHighlighted(menu.entries, state)]
+  if (entry === undefined) return []
+  if (state.kind === 'home') return drawHomePane(context, entry, lastLesson, rows)
+  // A screen reader cannot see the highlight, so the preview starts by naming the highlighted entry.
+  const title = theme.screenReader
+    ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)]
+    : wrapText(line(sanitizeLine(entry.title ?? entry.label.trim()), 'title'), layout.stageColumns)
+  return [...title, blankLine, ...entry.about.split('\n').flatMap(text => wrapText(text, layout.stageColumns))]
+}
+
+const scrolledTextOf = (preview: readonly Line[], rows: number): PagedText => {
+  const id = preview.map(plainText).join()
+  return { id, lines: [], rows, stage: { id, height: countUsedRows(preview), rows } }
+}
+
+/** The description beside a menu. Null if none is in view. */
+export const pagedTextOfMenu = (props: Omit<MenuScreenProps, 'send'>): PagedText | null => {
+  const { context, state, origin } = props
+  const { rows, isSideBySide } = layoutOf(context.size)
+  if (
+    ['routes', 'way-on', 'lesson-end', 'route-end'].includes(state.kind) ||
+    !(isSideBySide || context.focus === 'stage')
+  )
+    return null
+  return scrolledTextOf(drawMenuPreview(props, menuViewOf(context, state, origin), rows), rows)
+}
+
+const ROUTE_DESCRIPTION_ROWS = 5
+
+/** Every route says at once whom it suits, so the menu takes the whole width, and the description goes below it. */
+const RoutesMenu = ({ context, state, send, menu }: MenuScreenProps & { readonly menu: MenuView }): ReactNode => {
+  const { size, theme } = context
+  const columns = bodyColumnsOf(size)
+  const entry = menu.entries[indexOfHighlighted(menu.entries, state)]!
+  const isFirstChoice = state.kind === 'way-on'
+  const about = [
+    ...(theme.screenReader ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []),
+    ...wrapText(entry.about, wrapWidthOf(columns, theme), wrapWidthOf(MAX_PROSE_COLUMNS, theme)),
+  ]
+  const remark = isFirstChoice ? 'Your place is saved, and you can change your route on the home screen.' : null
+  return (
+    <Screen
+      context={context}
+      title={menu.title}
+      proseColumns={columns}
+      notice={context.notice ?? remark}
+      prose={rows => (
+        <Box flexDirection="column" width={columns}>
+          <Menu
+            entries={menu.entries}
+            cursor={state}
+            rows={Math.max(rows - ROUTE_DESCRIPTION_ROWS, Math.min(rows, 2 * menu.entries.length))}
+            send={send}
+          />
+          <Lines lines={about} />
+        </Box>
+      )}
+      commonKeyHints={[
+        { key: '↑ ↓', label: 'choose' },
+        { key: 'enter', label: isFirstChoice ? 'take this route' : 'see its list' },
+        { key: 'esc', label: 'back' },
+      ]}
+    />
+  )
+}
+
+/** In an editor's panel, the menu stands beside the summary. */
+const LessonEndMenu = ({
+  context,
+  state,
+  send,
+  menu,
+  lesson,
+}: MenuScreenProps & { readonly menu: MenuView; readonly lesson: Lesson }): ReactNode => {
+  const { size, theme } = context
+  const { isLow, isSideBySide, rows } = layoutOf(size)
+  const isBeside = isLow && isSideBySide && !theme.screenReader
+  const columns = bodyColumnsOf(size)
+  const width = Math.min(MAX_PROSE_COLUMNS, isBeside ? Math.floor(columns * 0.45) : columns)
+  const menuRows = isBeside ? 0 : heightOfMenu(menu.entries) + 1
+  const entry = menu.entries.find(({ value }) => value === state.highlighted)
+  const summary = [
+    ...lessonSummaryLines(lesson, context, { columns: width, rows: rows - menuRows }),
+    ...(theme.screenReader && entry ? [line(`${theme.glyph.pointer} ${entry.label}`)] : []),
+  ]
+  const { count } = pagePosition(lesson, mainPath(lesson.pages).findLast(({ skipped }) => !skipped)!)
+  const hasDots = !theme.screenReader && size.columns >= PAGE_TERMINAL_SIZE.columns
+  return (
+    <Screen
+      context={context}
+      title={menu.title}
+      indicator={
+        <StyledText style="ok">{`${hasDots ? theme.glyph.event.repeat(count) : ''}  ${count}/${count}`}</StyledText>
+      }
+      proseColumns={columns}
+      prose={
+        <Box flexDirection={isBeside ? 'row' : 'column'} columnGap={PANE_GAP_COLUMNS} rowGap={1}>
+          <Box width={width} flexShrink={0} flexDirection="column">
+            <Lines lines={summary} />
+          </Box>
+          <Menu
+            entries={menu.entries}
+            cursor={state}
+            rows={isBeside ? rows : Math.max(1, rows - summary.length - 1)}
+            send={send}
+          />
+        </Box>
+      }
+      commonKeyHints={[
+        { key: 'enter', label: entry === menu.entries[0] ? 'go on' : 'open' },
+        ...(menu.entries.length > 1 ? [{ key: '↑ ↓', label: 'choose' }] : []),
+        { key: 'esc', label: 'home' },
+      ]}
+    />
+  )
+}
+
+/** For the pointer, an incident's number, level and alert, and its result. */
+const INCIDENT_LIST_COLUMNS = 46
+
+const withRoomForList = ({ context, state }: MenuScreenProps): MenuScreenProps['context'] =>
+  state.kind === 'incidents' && layoutOf(context.size).proseColumns < INCIDENT_LIST_COLUMNS
+    ? { ...context, size: { ...context.size, proseColumns: INCIDENT_LIST_COLUMNS } }
+    : context
+
+export const MenuScreen = (given: MenuScreenProps): ReactNode => {
+  const props = { ...given, context: withRoomForList(given) }
+  const { context, state, origin, send } = props
+  const menu = menuViewOf(context, state, origin)
+  if (state.kind === 'routes' || state.kind === 'way-on') return <RoutesMenu {...props} menu={menu} />
+  if (state.kind === 'lesson-end') return <LessonEndMenu {...props} menu={menu} lesson={state.lesson} />
+  const route = state.kind === 'route-end' ? findRoute(context.course, state.route) : undefined
+  if (route !== undefined) return <RouteEndScreen {...props} route={route} entries={menu.entries} />
+  const isSearch = state.kind === 'search'
+  const { proseColumns, isSideBySide } = layoutOf(context.size)
+  // A long title and its progress may extend into the gap between the panes.
+  const listColumns = ['home', 'tracks', 'track'].includes(state.kind) && isSideBySide ? proseColumns + 2 : proseColumns
+  const remark = menu.remark ?? (menu.entries.length === 0 ? 'Nothing found.' : undefined)
+  const header = [
+    ...(isSearch ? [line(`/${state.query}_`, 'accent')] : []),
+    ...(remark ? [line(remark, 'dim')] : []),
+  ].flatMap(text => wrapText(text, proseColumns))
+  const hasHiddenPane = !isSideBySide && !context.theme.screenReader && menu.entries.length > 0
+  const hiddenEntries = header.length + menu.entries.length - layoutOf(context.size).rows
+  const hiddenPane = context.focus === 'stage' ? 'list' : 'details'
+  return (
+    <Screen
+      context={context}
+      title={menu.title}
+      indicator={
+        state.kind === 'home' ? <StyledText style="dim">learn distributed systems by breaking them</StyledText> : null
+      }
+      prose={rows => (
+        <Box flexDirection="column" width={listColumns}>
+          {header.length === 0 ? null : <Lines lines={header} />}
+          <Menu entries={menu.entries} cursor={state} rows={Math.max(1, rows - header.length)} send={send} />
+        </Box>
+      )}
+      stage={rows => {
+        const preview = drawMenuPreview(props, menu, rows)
+        return context.theme.screenReader
+          ? preview
+          : stageInView(preview, rows, stageTopOf(scrolledTextOf(preview, rows), context))
+      }}
+      readingHints={hiddenEntries > 0 ? [{ key: '↑ ↓', label: `${hiddenEntries} more` }] : []}
+      screenReaderGetsFullStage
+      hasHelp={!isSearch || state.query === ''}
+      commonKeyHints={[
+        ...(hasHiddenPane ? [{ key: 'tab', label: hiddenPane, priority: 1 }] : []),
+        { key: '↑ ↓', label: 'choose' },
+        { key: 'enter', label: state.kind === 'home' && state.highlighted === 'continue' ? 'go on' : 'open' },
+        ...(state.kind === 'home' ? [] : [{ key: 'esc', label: 'back' }]),
+        ...(isSearch
+          ? []
+          : [
+              { key: '/', label: 'search' },
+              { key: 'q', label: 'quit' },
+            ]),
+      ]}
+    />
+  )
+}

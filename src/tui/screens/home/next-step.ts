@@ -1,0 +1,71 @@
+import { allLessons, type LessonSummary } from '../../../course/catalogue/course.ts'
+import { statusInCourse } from '../../../course/learner/completion.ts'
+import { lessonToContinue } from '../../../course/learner/next-to-learn.ts'
+import { placeOnRoute, routeToContinue } from '../../../course/learner/route-progress.ts'
+import { currentSuggestion } from '../../../course/review/suggestions.ts'
+import type { SuggestionAfterRoute } from '../../../course/route/route.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import {
+  entryAfter,
+  entryOfLesson,
+  entryToContinue,
+  isPractice,
+  type RouteEntry,
+  type RouteList,
+  routeListOf,
+} from '../route/route-list.ts'
+
+type Source = Pick<ScreenContext, 'course' | 'progress'>
+
+export interface NextStep {
+  readonly list: RouteList
+  readonly entry: RouteEntry | undefined
+  /** A lesson beside the route that the learner is in the middle of. "Continue" opens it instead of `entry`. */
+  readonly sideLesson: LessonSummary | undefined
+  /** Set at the end of a route. "Continue" opens it instead of `entry`, and if it is a route, `list` is its list. */
+  readonly suggestion?: SuggestionAfterRoute
+}
+
+export const nextStepOf = (source: Source): NextStep => {
+  const { course, progress } = source
+  const suggestion = currentSuggestion(source)
+  if (suggestion !== undefined) {
+    const list = routeListOf(suggestion.kind === 'route' ? suggestion.id : null, source)
+    return { list, entry: list.route && entryToContinue(list, source), sideLesson: undefined, suggestion }
+  }
+  const list = routeListOf(routeToContinue(course, progress)?.id, source)
+  const isBesideRoute = list.route !== undefined && progress.currentRoute === null
+  const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
+  const sideLesson = isBesideRoute && lastLesson === lessonToContinue(course, progress) ? lastLesson : undefined
+  return { list, entry: entryToContinue(list, source), sideLesson }
+}
+
+export interface ListAfterLesson {
+  /** Null for the whole course. */
+  readonly route: string | null
+  readonly practice?: RouteEntry
+}
+
+/**
+ * The list in which the learner goes on after a whole lesson: their route's, or that of the whole course if practice is
+ * next. Undefined if they go straight on to another lesson.
+ */
+export const listAfterLesson = (context: ScreenContext, lesson: string): ListAfterLesson | undefined => {
+  if (context.workshop.role !== 'alone') return undefined
+  const route = routeToContinue(context.course, context.progress)
+  if (route !== undefined) return { route: route.id }
+  const list = routeListOf(null, context)
+  const next = entryAfter(list, entryOfLesson(list, lesson))
+  return next !== undefined && isPractice(next) ? { route: null, practice: next } : undefined
+}
+
+/** Whether "Continue" takes up something that the learner has opened before. */
+export const hasBegunNextStep = (step: NextStep, { progress }: Source): boolean => {
+  const { list, entry, sideLesson, suggestion } = step
+  if (suggestion !== undefined) return false
+  if (sideLesson !== undefined) return true
+  if (entry?.kind === 'lesson') return statusInCourse(entry, progress) !== 'new'
+  return (
+    entry?.kind === 'stop' && list.route !== undefined && placeOnRoute(list.route, progress)?.page.lesson === entry.id
+  )
+}

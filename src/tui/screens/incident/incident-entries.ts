@@ -1,0 +1,106 @@
+import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
+import { alertTitleOf } from '../../../incidents/alert-titles.ts'
+import { INCIDENT_COUNT, incidentOf, isIncidentDate, localDateOf } from '../../../incidents/incident.ts'
+import { LUCKY_HARM_RATIO, parseIncidentShareText, summariseIncidentResult } from '../../../incidents/share-text.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { type DescribedMenuEntries, type DescribedMenuEntry, withAlignedSuffixes } from '../../widgets/screen/menu.tsx'
+import { describePractice } from '../../widgets/screen/progress-marks.ts'
+import { savedIncidentShareText } from './incident-state.ts'
+
+const NUMBERS = Array.from({ length: INCIDENT_COUNT }, (_, index) => `${index + 1}`)
+
+const ABOUT_LEVELS = {
+  easy: 'A small shop with one fault. Find the cause in its logs, metrics and traces, and choose a remedy. About 5 minutes.',
+  hard: 'A ticket shop, seen only through its monitoring. Stop the harm, repair the shop, and name the cause. About 10 minutes.',
+}
+
+const isSolved = (progress: Progress, id: string): boolean => savedIncidentShareText(progress, id) !== undefined
+
+const TIP_WITH_ANSWER = 3
+
+/** A hard incident is marked as solved only if the learner found its cause and caused no needless harm. */
+const describeSolved = (
+  progress: Progress,
+  id: string,
+  about: string,
+): Pick<DescribedMenuEntry, 'suffix' | 'about'> => {
+  const result = parseIncidentShareText(savedIncidentShareText(progress, id) ?? '')
+  if (result?.scores === undefined) return { suffix: 'solved', about }
+  const { own, best } = result.scores.harm
+  const ratio = own / Math.max(1, best)
+  // The list has room for nine characters.
+  const flaws = [
+    ratio >= LUCKY_HARM_RATIO && `harm ×${ratio.toFixed(ratio < 9.95 ? 1 : 0)}`,
+    !result.isCauseRight && 'cause ✗',
+    result.tipCount >= TIP_WITH_ANSWER && `${TIP_WITH_ANSWER} tips`,
+  ]
+  return {
+    suffix: flaws.find(Boolean) || 'solved',
+    about: `${about} Your first result: ${summariseIncidentResult(result)}.`,
+  }
+}
+
+/** The label of a hard cause can name a service, which differs from day to day. */
+const causeKeyOf = (incident: ReturnType<typeof incidentOf>): string =>
+  incident.level === 'hard' ? incident.cause.id : incident.cause.label
+
+/** By cause: a day on which the learner has solved it. */
+const solvedDaysOf = (progress: Progress): ReadonlyMap<string, string> => {
+  const dates = [...lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.keys()].filter(isIncidentDate)
+  return new Map(dates.map(date => [causeKeyOf(incidentOf(date)), date]))
+}
+
+export const todayEntry = ({ progress, nowMs }: ScreenContext): DescribedMenuEntry => {
+  const entry = { value: 'today', label: 'Incident of the day' }
+  const date = localDateOf(nowMs)
+  return isSolved(progress, date)
+    ? { ...entry, ...describeSolved(progress, date, 'You have solved it. There is a new one tomorrow.') }
+    : { ...entry, about: `Everybody gets the same incident today. ${ABOUT_LEVELS[incidentOf(date).level]}` }
+}
+
+export const incidentMenuEntries = (context: ScreenContext): DescribedMenuEntries => {
+  const solvedDays = solvedDaysOf(context.progress)
+  const entries = NUMBERS.map(incidentOf).map((incident): DescribedMenuEntry => {
+    const { id, level, cause } = incident
+    const entry = {
+      value: id,
+      label: `${id.padStart(2)} ${level}  ${alertTitleOf(id)}`,
+      title: `Incident ${id} (${level})`,
+    }
+    if (isSolved(context.progress, id))
+      return { ...entry, ...describeSolved(context.progress, id, `You have solved it: ${cause.label}.`) }
+    const day = solvedDays.get(causeKeyOf(incident))
+    if (day)
+      return {
+        ...entry,
+        suffix: 'seen',
+        about: `It has the same cause as the incident of ${day}, which you have solved.`,
+      }
+    return { ...entry, about: ABOUT_LEVELS[level] }
+  })
+  return withAlignedSuffixes([todayEntry(context), ...entries])
+}
+
+/** The first entry with a cause that is new to the learner, looking on from the incident `after`. */
+export const suggestedIncident = (context: ScreenContext, after?: string): string => {
+  const entries = incidentMenuEntries(context)
+  const value = after === localDateOf(context.nowMs) ? 'today' : after
+  const start = entries.findIndex(entry => entry.value === value) + 1
+  const inTurn = [...entries.slice(start), ...entries.slice(0, start)]
+  return inTurn.find(({ suffix }) => suffix === undefined)?.value ?? 'today'
+}
+
+/** Incidents of the day are not counted, because there is no end to them. */
+export const countSolvedIncidents = (progress: ScreenContext['progress']): number =>
+  NUMBERS.filter(id => isSolved(progress, id)).length
+
+export const homeEntryForIncidents = ({ progress, nowMs }: ScreenContext): DescribedMenuEntry<'incidents'> => ({
+  value: 'incidents',
+  label: 'Incidents',
+  suffix: describePractice(countSolvedIncidents(progress), INCIDENT_COUNT, 'solved'),
+  about: `A shop is in trouble, and you are on call. ${
+    isSolved(progress, localDateOf(nowMs))
+      ? 'You have solved the incident of the day.'
+      : 'There is a new incident every day.'
+  }`,
+})

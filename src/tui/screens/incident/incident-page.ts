@@ -1,0 +1,107 @@
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import {
+  type IncidentState,
+  type IncidentTransition,
+  isIncidentComputing,
+  isIncidentOpening,
+  isRoundUnderWay,
+} from './incident-state.ts'
+import type { IncidentPage } from './level.ts'
+import { levelOf } from './levels.ts'
+
+/** Choosing the evidence that is already shown turns its page. The dashboard does not count as evidence seen. */
+export const showEvidence = (state: IncidentState, view: number | null): IncidentTransition => {
+  const seenEvidence = view === null ? state.seenEvidence : [...new Set([...state.seenEvidence, view])]
+  const page = view === state.shownEvidence ? state.page + 1 : 0
+  return { state: { ...state, shownEvidence: view, seenEvidence, page }, focus: 'stage' }
+}
+
+const evidencePage = (state: IncidentState): IncidentPage => {
+  const { shownEvidence, filter } = state
+  const { views, situation, isFullWidth } = levelOf(state)
+  const { options = [], ...words } = situation()
+  const shown = shownEvidence === null ? undefined : views[shownEvidence]
+  return {
+    ...(isFullWidth && shown ? { heading: '' } : words),
+    isFullWidth,
+    stage: shown?.draw,
+    options: [
+      { label: 'Dashboard', choose: () => showEvidence(state, null) },
+      ...views.map(({ label }, view) => ({ label, choose: () => showEvidence(state, view) })),
+      ...options,
+    ],
+    chosen: shownEvidence === null ? (isFullWidth ? 0 : undefined) : shownEvidence + 1,
+    keys: [
+      ...(shown?.pages ? [{ key: '← →', label: shown.pages }] : []),
+      ...(shown?.hasFilter ? [{ key: 'f', label: filter ? 'another filter' : 'filter' }] : []),
+    ],
+  }
+}
+
+const menuAt = (state: IncidentState, path: readonly string[]): IncidentPage => {
+  const { situation, nextStep } = levelOf(state)
+  let page: IncidentPage = { heading: '', options: [nextStep, ...(situation().options ?? [])] }
+  for (const step of path) {
+    const option = page.options?.find(({ label }) => label === step)
+    if (option === undefined || !('opens' in option)) throw new Error(`there is no menu "${step}"`)
+    page = option.opens()
+  }
+  return page
+}
+
+const TIP_KEY: KeyHint = { key: 't', label: 'tip' }
+const LIST_KEY: KeyHint = { key: 'i', label: 'all incidents', priority: -1 }
+
+/** `footer` has the hints for the keys that do not depend on the page's content. */
+export const incidentPageOf = (
+  state: IncidentState,
+  context: ScreenContext,
+): IncidentPage & { readonly footer: readonly KeyHint[] } => {
+  if (isIncidentOpening(state)) return { heading: 'The shop opens', footer: [] }
+  const { phase, shownEvidence } = state
+  const level = levelOf(state)
+  const { isFullWidth } = level
+  const enterKey = (label: string): KeyHint => ({ key: 'enter', label: context.optionCursor ? 'open' : label })
+  if (isRoundUnderWay(state))
+    return {
+      heading: level.workUnderWay,
+      isFullWidth,
+      // The dashboard stays in the rows that it has before and after the round.
+      paragraphs: [isIncidentComputing(state) ? ' ' : (level.latestAction ?? ' '), ' ', ' '],
+      footer: isIncidentComputing(state) ? [] : [{ key: 'space', label: 'to the end' }],
+    }
+  switch (phase.kind) {
+    case 'evidence':
+      return {
+        ...evidencePage(state),
+        footer: [enterKey(level.nextStep.label.toLowerCase()), TIP_KEY, LIST_KEY, { key: 'esc', label: 'leave' }],
+      }
+    case 'filter':
+      return {
+        heading: `Filter the logs: ${sanitizeLine(state.filter)}_`,
+        paragraphs: ['A line must have each word and "quoted phrase", and none after a minus: -info'],
+        isFullWidth,
+        stage: level.views[shownEvidence ?? 0]?.draw,
+        footer: [enterKey('keep the filter'), { key: 'esc', label: 'no filter' }],
+      }
+    case 'menu':
+      return {
+        // A view that needs the full width cannot stay beside a menu.
+        stage: isFullWidth ? undefined : level.views[shownEvidence ?? -1]?.draw,
+        ...menuAt(state, phase.path),
+        footer: [
+          ...(context.optionCursor ? [{ key: 'enter', label: 'confirm' }] : []),
+          { key: 'esc', label: 'back to the evidence' },
+          TIP_KEY,
+        ],
+      }
+    case 'debrief': {
+      const pages = level.debrief(context)
+      const isLast = phase.index === pages.length - 1
+      const footer = [enterKey(isLast ? 'done' : 'next page'), { key: 'y', label: 'copy the result' }]
+      return { ...pages[phase.index]!, footer: isLast ? [...footer, LIST_KEY] : footer }
+    }
+  }
+}

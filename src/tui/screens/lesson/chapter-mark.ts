@@ -1,0 +1,17 @@
+import { isChapter } from '../../../course/lesson/lesson.ts'
+import { isLastPage } from '../../../course/play/page-position.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { enterActionOf } from './lesson-keys.ts'
+import type { LessonState } from './lesson-state.ts'
+
+/** The mark for the title row, once the learner has done the last page that a route or a plan shows of a lesson. */
+export const chapterMarkOf = (state: LessonState, name: string, { glyph }: Theme): string => {
+  const { lesson, task } = state
+  const isPart = lesson.isExcerpt || (isChapter(lesson) && !lesson.isLookUp)
+  const isDone = isPart && isLastPage(state) && ['turn', 'explain'].includes(enterActionOf(state).does)
+  if (!isDone) return ''
+  const { switches, moves } = state.controls
+  const isUntouched = state.run.session.moves.length === 0 && state.replacedRun === null
+  const invitesToPlay = task.kind === 'read' && switches.length + moves.length > 0 && isUntouched
+  return invitesToPlay ? `end of ${name}  ` : `${glyph.ok} ${name} done  `
+}

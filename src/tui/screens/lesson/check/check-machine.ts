@@ -1,0 +1,86 @@
+import type { Page } from '../../../../course/lesson/page.ts'
+import { runOfTrial } from '../../../../course/play/machine-run.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { groupBy } from '../../../../engine/kernel/group-by.ts'
+import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
+import { openSituationOf, resultOf, type Trial, trialsOfSolution, tryCase } from '../../../../engine/lab/tasks/trial.ts'
+import { lineWidth, plainText } from '../../../terminal/line.ts'
+import { createTheme } from '../../../terminal/theme.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
+import type { LessonState } from '../lesson-state.ts'
+import { pageStageOf } from '../page-run.ts'
+import { layOutPageStage, planStage } from '../page-stage.ts'
+import { numberedControls } from '../tasks/routine-lines.ts'
+import type { RoutineState } from '../tasks/routine-state.ts'
+
+interface Problem {
+  readonly problem: string
+  readonly labPath?: DefinitionPath
+}
+
+const layout = layoutOf(PAGE_TERMINAL_SIZE)
+const theme = createTheme({ colour: false, unicode: true })
+/** The indent and the digit take the rest. */
+const LABEL_COLUMNS = layout.stageColumns - 5
+
+const straySettingOf = ({ startScript, jumpToCondition, offeredKeys, stops, task }: Page): string | undefined => {
+  if (task.kind === 'goal' && task.goals.length > 1) return 'a second goal'
+  const settings = { start: startScript, at: jumpToCondition, keys: offeredKeys[0], stop: stops }
+  const [name] = Object.entries(settings).find(([, value]) => (value ?? null) !== null) ?? []
+  return name && `"${name}:"`
+}
+
+const stateAt = (state: RoutineState, trial: Trial): RoutineState => ({
+  ...state,
+  run: runOfTrial(trial, currentPageOf(state)),
+  task: { ...state.task, trial },
+})
+
+const withEarlier = (trial: Trial): readonly Trial[] => [...(trial.previous ? withEarlier(trial.previous) : []), trial]
+
+/** The cases in which the machine has taken the same steps and shows the same rows must have the same picture. */
+const hasLeak = (state: RoutineState, trial: Trial): boolean => {
+  const { cases, node } = trial.goal.machine
+  const results = cases.map(one => tryCase(trial, one))
+  const asking = results.map((_, caseIndex) => ({ ...trial, results, caseIndex })).filter(openSituationOf)
+  const alike = groupBy(
+    asking,
+    one => `${openSituationOf(one)!.id} ${resultOf(one).session.world.nodes[node]?.byHand?.taken}`,
+  )
+  const pictureOf = (one: Trial): string =>
+    `${layOutPageStage(pageStageOf(stateAt(state, one)), layout, theme)
+      .draw(0)
+      .map(plainText)}`
+  return [...alike.values()].some(group => new Set(group.map(pictureOf)).size > 1)
+}
+
+/** What is wrong with a page on which the learner operates a machine, along the way of its solution. */
+export const findMachineProblems = (page: LessonState): readonly Problem[] => {
+  const { task, lab } = page
+  if (task.kind !== 'routine') return []
+  const stray = straySettingOf(currentPageOf(page))
+  if (stray) return [{ problem: `the goal ${task.goal.id} sets up and stops its own runs; remove ${stray}` }]
+  const state = { ...page, task }
+  const path = ['goals', lab.goals.indexOf(task.goal)]
+  const trials = trialsOfSolution(lab, task.goal).flatMap(withEarlier)
+  const deciding = trials.filter(openSituationOf)
+  const tooLong = trials
+    .flatMap(trial => numberedControls(stateAt(state, trial), theme))
+    .find(({ text }) => lineWidth(text) > LABEL_COLUMNS)
+  const isTooTall = deciding.some(trial => planStage(pageStageOf(stateAt(state, trial)), layout).controls !== 'rows')
+  const leaks = task.goal.machine.picture !== null && deciding.some(trial => hasLeak(state, trial))
+  return [
+    tooLong && {
+      problem: `"${plainText(tooLong.text)}" is longer than the ${LABEL_COLUMNS} columns of a choice or a case; shorten it`,
+      labPath: path,
+    },
+    isTooTall && {
+      problem: 'the picture, the rows and the choices do not fit a terminal of 80x24; show fewer',
+      labPath: [...path, 'knows'],
+    },
+    leaks && {
+      problem: 'this panel differs between cases that look the same to the machine; draw only what it knows',
+      labPath: [...path, 'picture'],
+    },
+  ].flatMap(problem => problem || [])
+}

@@ -1,0 +1,169 @@
+import { foldProgress, type Progress } from '../../../../course/learner/progress.ts'
+import type { Lesson } from '../../../../course/lesson/lesson.ts'
+import type { Page } from '../../../../course/lesson/page.ts'
+import type { PageStop } from '../../../../course/lesson/page-stops.ts'
+import { isFullWidthPage, showsRun } from '../../../../course/lesson/to-remember-page.ts'
+import { finalRunsOf } from '../../../../course/play/final-runs.ts'
+import { findUnwinnableGoals } from '../../../../course/play/lesson-games.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
+import type { Lab } from '../../../../engine/lab/definition/lab.ts'
+import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
+import { parseCondition } from '../../../../engine/lab/language/condition-text.ts'
+import { replayUntilCondition } from '../../../../engine/lab/tasks/replay-until-condition.ts'
+import { workloadEndUsOf } from '../../../../engine/player/forecast.ts'
+import type { StageRun } from '../../../../engine/player/stage-run.ts'
+import { nodesWithOverlongCardText } from '../../../stage/stage.ts'
+import { createTheme } from '../../../terminal/theme.ts'
+import { wrapToWidth } from '../../../terminal/wrap-text.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../../../widgets/screen/layout.ts'
+import { startQuiz } from '../../question/quiz-state.ts'
+import { faultGoalOf } from '../fault-keys.ts'
+import { fullWidthPageFitErrors } from '../full-width-page.ts'
+import { initialLessonStateAt, type LessonState } from '../lesson-state.ts'
+import { pageLines } from '../page-lines.ts'
+import { withTaskChanges } from '../page-state.ts'
+import { countAnswerRows } from '../tasks/answer.ts'
+import { countExplanationRows } from '../tasks/puzzle-lines.ts'
+import { hasRoomInAttack } from './check-attack.ts'
+import { findHandsOnErrors } from './check-hands-on.ts'
+import { findMachineProblems } from './check-machine.ts'
+import { findOverlappingCards } from './check-map.ts'
+import { findStageProblems } from './check-stage.ts'
+
+export interface PageProblem {
+  readonly page: Page
+  readonly problem: string
+  /** The line number to report in the lesson's file (default: the line of the page's title). */
+  readonly line?: number
+  /** Set if the mistake is in the page's lab file instead. */
+  readonly labPath?: DefinitionPath | undefined
+}
+
+const layout = PICTURE_LAYOUT
+const PANE_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
+const theme = createTheme({ colour: false, unicode: true, screenReader: false })
+
+/** Finds the authoring mistakes that show only when the pages are drawn and played at 80x24. */
+export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages): readonly PageProblem[] => {
+  const progress = progressWithLongestAnswers(lesson, lab)
+  // Overlong text on the map tends to recur from page to page, so each card and each text is reported at most once.
+  const seenCardIds = new Set<string>()
+  const seenTexts = new Set<string>()
+  let previousRun: StageRun | null = null
+  // A page may continue the run of an earlier one, so those are opened too.
+  const lastIndex = lesson.pages.findLastIndex(page => pages.includes(page))
+  return lesson.pages.slice(0, lastIndex + 1).flatMap((page, index) => {
+    const state = initialLessonStateAt(lesson, lab, index, progress, previousRun)
+    previousRun = state.run
+    if (page.skipped) return []
+    const isChecked = pages.includes(page)
+    if (isFullWidthPage(page)) return isChecked ? fullWidthPageFitErrors(page).map(problem => ({ page, problem })) : []
+    const rows = Math.max(...statesToMeasure(state).map(countProseRows))
+    const tooTallMessage = `this page needs ${rows} rows in a terminal of 80x24, and there are ${PANE_ROWS}; use fewer words, or move some below "### More"`
+    const cards = overfullCards(state, page).flatMap(({ id, text, room }): PageProblem | [] => {
+      const isRepeat = seenCardIds.has(id) || seenTexts.has(text)
+      seenCardIds.add(id)
+      seenTexts.add(text)
+      if (isRepeat) return []
+      const problem = `on the page "${page.title}", the card of ${id} has room for ${room} characters, and "${text}" has more; shorten it with "cards" or "words" in the lab`
+      return { page, problem, labPath: cardPathOf(state.run.session.lab, page, id) }
+    })
+    if (!isChecked) return []
+    return [...(rows > PANE_ROWS ? [tooTallMessage] : []), ...explanationFitErrors(state)]
+      .map(problem => ({
+        page,
+        problem,
+      }))
+      .concat(
+        cards,
+        stopErrors(state),
+        findMachineProblems(state).map(error => ({ page, ...error })),
+        findStageProblems(state).map(error => ({ page, ...error })),
+        (showsRun(page) && state.task.kind !== 'answer' ? findHandsOnErrors(state) : []).map(({ message, path }) => ({
+          page,
+          problem: message,
+          labPath: path,
+        })),
+      )
+  })
+}
+
+export const findPageWarnings = (lesson: Lesson, lab: Lab): readonly PageProblem[] => [
+  ...findUnwinnableGoals(lesson, lab),
+  ...findOverlappingCards(lesson, lab),
+]
+
+/** Where the lab file gives the text of a node's card. Undefined if the card has its default text. */
+const cardPathOf = ({ nodes, definition }: Lab, { showList }: Page, id: string): DefinitionPath | undefined => {
+  const role = nodes.find(node => node.id === id)?.role ?? ''
+  const set = showList.find(entry => entry.startsWith('cards='))?.slice('cards='.length) ?? ''
+  if (definition.cardSets?.[set]?.[role]) return ['cardSets', set, role]
+  return definition.cards?.[role] && ['cards', role]
+}
+
+const explanationFitErrors = ({ task }: LessonState): readonly string[] => {
+  if (task.kind !== 'puzzle' || task.puzzle.explanation === null) return []
+  const rows = countExplanationRows(task.puzzle.explanation, layout.proseColumns)
+  if (rows <= layout.rows) return []
+  return [
+    `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
+  ]
+}
+
+/** A stop that comes in none of the page's runs would never show its sentence. */
+const stopErrors = (state: LessonState): readonly PageProblem[] => {
+  const page = currentPageOf(state)
+  if (page.stops === undefined) return []
+  const runs = state.task.kind === 'answer' ? [state.run] : runToCompletion(finalRunsOf(state))
+  const isScripted = state.controls.moves.length + state.controls.switches.length === 0
+  // Background clients keep a run going beyond the time for which a page's final run is played.
+  const endUsOf = ({ session }: StageRun): number =>
+    state.task.kind === 'read'
+      ? Math.max(session.nowUs, Math.min(session.lab.untilUs, workloadEndUsOf(session)))
+      : session.nowUs
+  const comes = ({ when }: PageStop): boolean =>
+    runs.some(run => replayUntilCondition(run.session, parseCondition(when, run.session.lab.names), endUsOf(run)))
+  return (isScripted ? page.stops : [])
+    .filter(stop => !comes(stop))
+    .map(({ when, line }) => ({
+      page,
+      line,
+      problem: `"${when}" never holds in this page's run; correct the stop, or remove it`,
+    }))
+}
+
+const overfullCards = ({ run }: LessonState, page: Page): ReturnType<typeof nodesWithOverlongCardText> =>
+  showsRun(page) ? nodesWithOverlongCardText(run, layout, page.showList) : []
+
+/** The page after a prediction quotes the chosen option, so the longest option makes that page tallest. */
+const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progress =>
+  foldProgress(
+    predictions.map(({ id, options }, index) => {
+      const option = options.toSorted((a, b) => b.say.length - a.say.length)[0]?.id ?? ''
+      const stamp = { id: `${index}`, at: new Date(0).toISOString(), v: 1 }
+      return { kind: 'predicted', lesson: lesson.id, prediction: id, option, ...stamp }
+    }),
+  )
+
+const statesToMeasure = (state: LessonState): readonly LessonState[] => {
+  const { task } = state
+  if (task.kind !== 'questions') return [state]
+  return (task.quiz?.questions ?? []).map(question =>
+    withTaskChanges({ ...state, task }, { quiz: startQuiz([question]) ?? null }),
+  )
+}
+
+const countProseRows = (state: LessonState): number =>
+  state.task.kind === 'answer'
+    ? countAnswerRows({ ...state, task: state.task }, layout.proseColumns, theme)
+    : pageLines(state, layout, theme).length
+
+/** A short verdict may push the start of the text out of view, but a long one has to fit below the goal. */
+export const hasRoomForVerdict = (state: LessonState, text: string): boolean => {
+  if (faultGoalOf(state)) return hasRoomInAttack(state, `${theme.glyph.bad} ${text}`)
+  const rowsIn = (columns: number): number => wrapToWidth(`${theme.glyph.bad} ${text}`, columns).length
+  return (
+    rowsIn(PAGE_TERMINAL_SIZE.columns - 2) <= 2 || countProseRows(state) + 1 + rowsIn(layout.proseColumns) <= PANE_ROWS
+  )
+}

@@ -1,0 +1,109 @@
+// What k, p, d and h do on a page: make one of its own faults, open a whole list, or say why they wait.
+
+import { hasStory } from '../../../course/play/page-baseline.ts'
+import { currentPageOf } from '../../../course/play/page-position.ts'
+import { FAULT_LETTERS, type FaultLetter, isFaultLetter } from '../../../engine/lab/definition/fault-letter.ts'
+import { faultLetterOf, faultsUnder, screenLettersOf } from '../../../engine/lab/definition/screen-letter.ts'
+import type { Goal } from '../../../engine/lab/definition/tasks.ts'
+import type { RunView } from '../../../engine/lab/run/run-view.ts'
+import { unmetGoalsOf } from '../../../engine/player/direction.ts'
+import { hasSomethingToRepair } from '../../../engine/player/hands-on/own-move.ts'
+import { isPlaying } from '../../../engine/player/playback-state.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import type { LessonState } from './lesson-state.ts'
+import { hasRunToChange, isPuzzleUnsolved } from './page-what-if.ts'
+import { unplayedPredictionOf } from './tasks/kinds.ts'
+import { whyRunIsHidden } from './tasks/routine-state.ts'
+
+export const FAULT_KEYS = {
+  k: {
+    verb: 'kill',
+    description: 'kill a machine',
+    question: 'Kill which machine?',
+    ifEmpty: 'No machine takes part in this story.',
+  },
+  p: {
+    verb: 'partition',
+    description: 'partition the network',
+    question: 'Cut what?',
+    ifEmpty: 'This story has no link to cut.',
+  },
+  d: {
+    verb: 'drop',
+    description: 'drop a message',
+    question: 'Drop which message?',
+    ifEmpty: 'No message passes in this story.',
+  },
+  h: {
+    verb: 'heal',
+    description: 'heal a fault',
+    question: 'Heal what, and when?',
+    ifEmpty: 'There is nothing to heal at this moment.',
+  },
+} as const
+
+/** A table or tree has a run behind it if its page jumps to a moment of that run. */
+const hasRun = (page: LessonState): boolean =>
+  !page.opening && (hasRunToChange(page) || (currentPageOf(page).jumpToCondition !== null && hasStory(page)))
+
+/** Null if the learner can experiment with the page's run. */
+export const whyHandsOnIsClosed = (page: LessonState): string | null => {
+  if (unplayedPredictionOf(page)) return 'Answer first. Then you can break things.'
+  if (!hasRun(page)) return whyRunIsHidden(page) ?? 'This page has no running machines to break.'
+  return isPuzzleUnsolved(page)
+    ? 'A puzzle allows only its own moves. Solve it first, or let t show its solution.'
+    : null
+}
+
+/** On a page of questions, these letters may be part of an answer. */
+export const isFaultKey = (page: LessonState, id: string): id is FaultLetter =>
+  isFaultLetter(id) && page.task.kind !== 'questions'
+
+/** A goal that is won with the whole lists. */
+export const faultGoalOf = ({ task }: LessonState): Goal | undefined =>
+  task.kind === 'goal' ? task.goals.find(({ takesFaults }) => takesFaults) : undefined
+
+/** Whether the page's goal is open in the run on the screen or, without a goal, one of the moves has yet to be made. */
+const awaitsMoves = ({ task, run, openingRun }: LessonState, moves: readonly string[]): boolean => {
+  if (task.kind === 'puzzle') return task.phase === 'open'
+  if (task.kind === 'goal') return unmetGoalsOf(run.direction, run.session).length > 0
+  const made = run.session.moves.slice(openingRun.session.moves.length).map(({ command }) => command.do)
+  return moves.some(key => !made.some(move => move.verb === 'key' && move.key === key))
+}
+
+/**
+ * The page's own faults, if they are all that the key offers now. A single one happens at once, and several make a
+ * short list. `run` is the page's, or that of an experiment on it.
+ */
+export const ownFaultsOf = (page: LessonState, letter: FaultLetter, run: RunView): readonly string[] => {
+  if (page.opening || faultGoalOf(page) || unplayedPredictionOf(page) || whyRunIsHidden(page)) return []
+  const faults = faultsUnder(run.lab, page.controls.moves, letter)
+  // What the page's own repairs do not reach can still be healed.
+  const needsWholeList =
+    letter === 'h' &&
+    whyHandsOnIsClosed(page) === null &&
+    !isPlaying(page.run) &&
+    !faults.some(key => hasSomethingToRepair(key, run))
+  return awaitsMoves(page, faults) && !needsWholeList ? faults : []
+}
+
+/** The page's keys that its picture names. Beside a goal that takes any fault, its own faults are only in lists. */
+export const keysInPicture = (page: LessonState): readonly string[] => {
+  const hidesFaults = faultGoalOf(page) !== undefined || whyRunIsHidden(page) !== null
+  return currentPageOf(page).offeredKeys.filter(key => !hidesFaults || !faultLetterOf(page.run.session.lab, key))
+}
+
+export const hintOfFaultKey = (key: FaultLetter, place: 'footer' | 'help'): KeyHint => ({
+  key,
+  label: FAULT_KEYS[key][place === 'help' ? 'description' : 'verb'],
+})
+
+/** The fault keys that work now, without those that are named among the page's own keys. */
+export const faultHintsOf = (page: LessonState, place: 'footer' | 'help' = 'footer'): readonly KeyHint[] => {
+  if (whyHandsOnIsClosed(page) !== null || page.task.kind === 'questions') return []
+  const named = screenLettersOf(page.run.session.lab, keysInPicture(page))
+  return FAULT_LETTERS.filter(key => !named.includes(key)).map(key => hintOfFaultKey(key, place))
+}
+
+/** The fault keys, where they stand among the page's moves. */
+export const faultsAmongMoves = (page: LessonState): readonly KeyHint[] => (faultGoalOf(page) ? faultHintsOf(page) : [])

@@ -1,0 +1,103 @@
+import { currentPageOf } from '../../../course/play/page-position.ts'
+import { goalsOfTask } from '../../../course/play/task.ts'
+import { blankLine, type Line, line, truncateRows } from '../../terminal/line.ts'
+import type { Size } from '../../terminal/size.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { clearQuestionEndings } from '../../widgets/prose/question-endings.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { layoutOf } from '../../widgets/screen/layout.ts'
+import type { PagedText, PagedView } from '../../widgets/screen/pager.ts'
+import type { LessonState } from './lesson-state.ts'
+import { pageLines } from './page-lines.ts'
+import { pageMessageOf, promptOf, reasonBehindTipOf, waitingLine } from './page-message.ts'
+import { moreHintOf } from './page-more.ts'
+import { pageStageOf } from './page-run.ts'
+import { padded, planStage, type StagePlan } from './page-stage.ts'
+import { showsSolvedText } from './page-state.ts'
+import { lookUpHintOf } from './page-terms.ts'
+import { whatIfHintOf } from './page-what-if.ts'
+import { askingParagraphOf } from './tasks/answer.ts'
+import { unplayedPredictionOf } from './tasks/kinds.ts'
+import { feedbackOnAnswer, optionLines } from './tasks/prediction-options.ts'
+
+export const stagePlanOf = (state: LessonState, { size }: ScreenContext): StagePlan =>
+  planStage(pageStageOf(state), layoutOf(size))
+
+/** What the page has to say about its run, even while the words are hidden. */
+const verdictLineOf = (state: LessonState, theme: Theme): Line | null => {
+  const { task } = state
+  if (task.kind === 'puzzle' && task.phase === 'explained') return null
+  const isAtWork = task.kind === 'goal' || (task.kind === 'puzzle' && task.phase === 'open')
+  return pageMessageOf(state, theme) ?? (isAtWork ? waitingLine(state) : null)
+}
+
+const inOneParagraph = (text: Line): Line => text.map(span => ({ ...span, text: span.text.replaceAll('\n', ' · ') }))
+
+/** The verdict or the open question across the screen, for a view that hides the words. */
+export const wideVerdictOf = (
+  state: LessonState,
+  { columns, rows }: Size,
+  theme: Theme,
+): { readonly lines: readonly Line[]; readonly isCut: boolean } => {
+  const verdict = verdictLineOf(state, theme)
+  const asked = unplayedPredictionOf(state)
+  if (asked) {
+    const question = wrapToWidth(clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)!, columns)
+    const withOptions = [...question, ...optionLines(asked, columns, theme)]
+    return { lines: withOptions.length <= rows ? withOptions : question, isCut: false }
+  }
+  const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
+  return { lines: truncateRows(lines, { columns, rows }, theme), isCut: lines.length > rows }
+}
+
+/** Without a blank row above it, a message would look like the end of the text that the learner has already read. */
+const setApart = (row: Line): Line =>
+  row.map(span => ((span.style ?? 'plain') === 'plain' ? { ...span, style: 'accent' } : span))
+
+/** The page's text and task, and under them what it says about its run. A prompt comes only if there is room for it. */
+export const pageWordsOf = (
+  state: LessonState,
+  { size, theme, hasTurnedSwitch }: ScreenContext,
+  rows: number,
+): Required<Pick<PagedText, 'lines' | 'pinned'>> => {
+  const layout = { ...layoutOf(size), rows }
+  const lines = pageLines(state, layout, theme)
+  const wrapped = (text: Line | null): readonly Line[] =>
+    text === null ? [] : wrapToWidth(text, wrapWidthOf(layout.proseColumns, theme))
+  const isAmongWords = showsSolvedText(state) || (state.task.kind === 'answer' && feedbackOnAnswer(state.task) !== null)
+  const verdict = isAmongWords ? [] : wrapped(verdictLineOf(state, theme))
+  const fullest =
+    verdict.length === 0
+      ? wrapped(promptOf(state, hasTurnedSwitch))
+      : [...wrapped(reasonBehindTipOf(state, theme)), ...verdict]
+  const room = theme.screenReader ? Number.POSITIVE_INFINITY : rows - lines.length
+  const message = fullest.length <= room || (verdict.length > 0 && !layout.isLow) ? fullest : verdict
+  const hasGap = message.length > 0 && (message.length < room || (message.length > room && !layout.isLow))
+  return { lines, pinned: hasGap ? [blankLine, ...message] : message.map(setApart) }
+}
+
+/** Rows reserved for a verdict, so that the keys for further reading do not move when one appears. */
+const VERDICT_ROWS = 5
+
+/**
+ * Puts the keys for further reading under the words that are in view. If the column is full, the keys are returned as
+ * `hints`, for the row under it.
+ */
+export const withFurtherReading = (
+  state: LessonState,
+  { theme }: ScreenContext,
+  { text, columns }: PagedView,
+  words: readonly Line[],
+): { readonly lines: readonly Line[]; readonly hints: readonly KeyHint[] } => {
+  if (state.opening) return { lines: words, hints: [] }
+  const lookUp = text.isHidden ? null : lookUpHintOf(state, words)
+  const hints = [whatIfHintOf(state), moreHintOf(state), lookUp].filter(hint => hint !== null)
+  const links = hints.flatMap(({ key, label }) => wrapAfterPrefix(line(`${key} `, 'key'), line(label, 'dim'), columns))
+  const lastTop = text.rows - links.length
+  if (theme.screenReader || text.isHidden || words.length >= lastTop) return { lines: words, hints }
+  const awaitsVerdict = goalsOfTask(state.task).length > 0
+  const top = Math.min(lastTop, 1 + Math.max(words.length, awaitsVerdict ? text.lines.length + VERDICT_ROWS : 0))
+  return { lines: [...padded(words, top), ...links], hints: [] }
+}

@@ -1,0 +1,78 @@
+import { isChapter } from '../../../course/lesson/lesson.ts'
+import { baselineOfPage, drawnNodesOf } from '../../../course/play/page-baseline.ts'
+import { currentPageOf, isLastPage } from '../../../course/play/page-position.ts'
+import { areShallowEqual, memoizeLast } from '../../../engine/kernel/memoize-last.ts'
+import { FAULT_LETTERS } from '../../../engine/lab/definition/fault-letter.ts'
+import { withConditionsOfAnyRun } from '../../../engine/lab/definition/resolve-tasks.ts'
+import type { Goal } from '../../../engine/lab/definition/tasks.ts'
+import { peopleOf } from '../../../engine/player/hands-on/people.ts'
+import type { PersonKey, Scene } from '../../../engine/player/hands-on/plan.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { EXERCISE_LETTERS } from './exercise-offer.ts'
+import { faultGoalOf, isFaultKey, whyHandsOnIsClosed } from './fault-keys.ts'
+import type { LessonState } from './lesson-state.ts'
+import { offeredScreenLettersOf } from './lesson-state.ts'
+import { openGoalOf } from './tasks/goal.ts'
+import { kindOf } from './tasks/kinds.ts'
+
+const goalOf = (page: LessonState): Goal | undefined =>
+  faultGoalOf(page) ?? (page.task.kind === 'goal' && page.controls.moves.length > 0 ? openGoalOf(page.task) : undefined)
+
+const createScene = (page: LessonState): Scene => {
+  const { run, controls } = page
+  const { session } = run
+  const goal = goalOf(page)
+  // Not the run's own length, which grows with the time that the learner has let pass.
+  const { untilUs } = baselineOfPage(page, page.openingRun)
+  const own = baselineOfPage(page, run)
+  // What the picture draws of the set-up is within the learner's reach too.
+  const drawsSetup =
+    currentPageOf(page).showList.includes('past') &&
+    own.commands.some(({ when }) => when.type === 'at' && when.atUs < own.setupEndUs)
+  const baseline = {
+    ...own,
+    ...(drawsSetup && { setupEndUs: 0 }),
+    lab: session.lab,
+    drawnNodes: drawnNodesOf(page, session.lab).filter(id => id in session.world.nodes),
+    commands: session.scriptedCommands,
+    untilUs: session.untilUs ?? untilUs,
+  }
+  const takenLetters = [
+    ...offeredScreenLettersOf(page).flatMap(letter => [letter, letter.toLowerCase()]),
+    ...FAULT_LETTERS.flatMap(letter => [letter, letter.toUpperCase()]),
+    ...(isLastPage(page) && !isChapter(page.lesson) ? EXERCISE_LETTERS : []),
+  ]
+  return {
+    baseline,
+    moves: controls.moves,
+    people: peopleOf(baseline, session, { moves: controls.moves, takenLetters }),
+    goal: goal?.takesFaults ? goal : goal?.inAnyRun ? withConditionsOfAnyRun(goal) : null,
+    leavesMovesToPage: page.task.kind !== 'puzzle' && !goal?.takesFaults,
+  }
+}
+
+const dependenciesOf = (page: LessonState): readonly unknown[] => [
+  page.openingRun,
+  page.page,
+  page.run.session.spec,
+  goalOf(page),
+]
+
+/** It simulates nothing, and stays the same object while the run plays. */
+export const sceneOfPage = memoizeLast(createScene, ([a], [b]) => areShallowEqual(dependenciesOf(a), dependenciesOf(b)))
+
+/** Beside an open goal, further keys would look like its moves, which they are only if it takes faults. */
+export const peopleOnPage = (page: LessonState): readonly PersonKey[] =>
+  whyHandsOnIsClosed(page) === null && (faultGoalOf(page) || kindOf(page).isFinished(page))
+    ? sceneOfPage(page).people
+    : []
+
+export const hintOfPerson = ({ key, label }: PersonKey): KeyHint => ({ key, label: sanitizeLine(label) })
+
+/** The people's keys, where they stand among the page's moves. */
+export const peopleAmongMoves = (page: LessonState): readonly KeyHint[] =>
+  faultGoalOf(page) ? peopleOnPage(page).map(hintOfPerson) : []
+
+export const isHandsOnKey = (page: LessonState, id: string): boolean =>
+  isFaultKey(page, id) || (id.length === 1 && peopleOnPage(page).some(({ key }) => key === id))

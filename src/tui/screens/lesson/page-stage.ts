@@ -1,0 +1,330 @@
+import { areShallowEqual, memoizeLast } from '../../../engine/kernel/memoize-last.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import { showsResult } from '../../../engine/player/playback-state.ts'
+import type { StageRun } from '../../../engine/player/stage-run.ts'
+import { storyForShowList } from '../../stage/logs.ts'
+import type { HeightRange, Panel } from '../../stage/panel.ts'
+import { drawPanelStack, layOutPanelStack, resolvedHeightRange, rowsToUnfoldStack } from '../../stage/stack.ts'
+import { redrawDependenciesOf, type StageOptions, stageContextOf } from '../../stage/stage.ts'
+import { createStagePanels, type PanelWithSection, type StageContext } from '../../stage/stage-panels.ts'
+import { MIN_STORY_ROWS, storyPanel } from '../../stage/story-panel.ts'
+import { countStoryRows, storyRows } from '../../stage/story-rows.ts'
+import { blankLine, type Line } from '../../terminal/line.ts'
+import { createTheme, type Theme } from '../../terminal/theme.ts'
+import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
+import type { Layout } from '../../widgets/screen/layout.ts'
+import { isPanel, pictureColumnsOf, withSideColumn } from '../../widgets/screen/layout.ts'
+import { stageInView } from '../../widgets/screen/pager.ts'
+import { troublePanelsOf } from '../what-if/what-if-picture.ts'
+import { drawTries, type TriesTable } from './tries.ts'
+
+export interface PagePicture
+  extends Pick<StageContext, 'showList' | 'story' | 'highlightedNames' | 'lastTry' | 'selectionState'> {
+  readonly run: StageRun
+}
+
+/** What a page of a lesson, or a prediction in a quiz, puts on the stage. */
+export interface PageStage extends PagePicture {
+  /** Other runs whose pictures need room. The array has to stay the same from frame to frame. */
+  readonly sampleRuns: readonly StageRun[]
+  readonly isLive: boolean
+  readonly hasStoryElsewhere?: boolean
+  /** Stands under the panels of `showList`. The stage then adds nothing about the run, such as a story. */
+  readonly ownPanel?: Panel
+  /** The switches, the moves and the time bar. */
+  readonly drawControls: (columns: number, isPacked: boolean, theme: Theme) => readonly Line[]
+  readonly table?: TriesTable | null
+  /** Whether the `table` of tries matters more than the picture's ideal size. */
+  readonly needsTries?: boolean
+  readonly showsOnlyTries?: boolean
+}
+
+/** How a page's stage is divided. It holds for the whole page, so that nothing moves while a run plays. */
+export interface StagePlan {
+  readonly pictureRows: number
+  /** How small the picture can be drawn, if a small screen needs rows for a verdict. */
+  readonly minPictureRows: number
+  readonly idealPictureRows: number
+  readonly controlRows: number
+  /**
+   * Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, elsewhere.
+   */
+  readonly controls: 'rows' | 'packed' | 'elsewhere'
+  /** 0 if the page has no tries, or no room for them. */
+  readonly triesRows: number
+  readonly gap: 0 | 1
+}
+
+const MIN_TRIES_ROWS = 4
+const MAX_TRIES_ROWS = 7
+/** On a large terminal, the picture grows only until the story has this many rows left. */
+const ROOMY_STORY_ROWS = 7
+
+const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick<StageContext, 'story'> => {
+  const { run, showList, story, highlightedNames, lastTry, selectionState } = picture
+  const shownStory = { ...storyForShowList(showList, story, run.session, theme), nowUs: null }
+  return {
+    showList,
+    story: shownStory,
+    highlightedNames,
+    ...(lastTry && { lastTry }),
+    ...(selectionState && { selectionState }),
+  }
+}
+
+const withOwnPanel = (panels: readonly PanelWithSection[], own: Panel): readonly PanelWithSection[] => [
+  ...panels.filter(({ section }) => section === 'panel'),
+  { ...own, section: 'panel' },
+]
+
+export const isStageEmpty = ({ showList, ownPanel }: PageStage): boolean => showList.length === 0 && !ownPanel
+
+const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): readonly PanelWithSection[] => {
+  const column = { ...layout, stageColumns: pictureColumnsOf(layout) }
+  const panels = createStagePanels(stageContextOf(run, column, stageOptionsOf(stage, PLAIN_THEME)), false)
+  if (stage.ownPanel) return withOwnPanel(panels, stage.ownPanel)
+  return panels.some(({ section }) => section !== 'story')
+    ? [...panels.filter(({ section }) => section !== 'story'), ...troublePanelsOf(stage.showList, run.session)]
+    : panels
+}
+
+const PLAIN_THEME = createTheme({ colour: false, unicode: true })
+
+const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange> => {
+  const ranges = panels.map(panel => ({ ...resolvedHeightRange(panel, width), isOptional: panel.isOptional }))
+  const required = ranges.filter(({ isOptional }) => !isOptional)
+  return {
+    min: sum(required.map(({ min }) => min)),
+    ideal: sum(required.map(({ ideal }) => ideal + 1)) - 1,
+    max: sum(ranges.map(({ max }) => max + 1)) - 1,
+  }
+}
+
+const sampleDependencies = (stage: PageStage, layout: Layout): readonly unknown[] => [
+  stage.sampleRuns,
+  `${stage.showList}`,
+  ...Object.values(layout),
+]
+
+const sampleRangesOf = memoizeLast(
+  (stage: PageStage, layout: Layout): readonly Required<HeightRange>[] =>
+    stage.sampleRuns.map(run => rangeOf(picturesOf(stage, run, layout), pictureColumnsOf(layout))),
+  (a, b) => areShallowEqual(sampleDependencies(...a), sampleDependencies(...b)),
+)
+
+const pictureDependencies = (stage: PageStage, layout: Layout): readonly unknown[] => [
+  ...sampleDependencies(stage, layout),
+  ...redrawDependenciesOf(stage.run),
+  `${stage.highlightedNames}`,
+  stage.lastTry,
+  stage.ownPanel,
+  stage.selectionState,
+]
+
+const currentPicturesOf = memoizeLast(
+  (stage: PageStage, layout: Layout) => {
+    const panels = picturesOf(stage, stage.run, layout)
+    return { panels, range: rangeOf(panels, pictureColumnsOf(layout)) }
+  },
+  (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
+)
+
+/** The controls and the tries go in the third column, so they take no rows from the picture. */
+const planSideColumn = (
+  stage: PageStage,
+  { rows, sideColumns }: Layout,
+): Pick<StagePlan, 'controls' | 'controlRows' | 'triesRows' | 'gap'> => {
+  const rowsOf = (isPacked: boolean): number => stage.drawControls(sideColumns, isPacked, PLAIN_THEME).length
+  const isPacked = rowsOf(false) + 1 + MIN_TRIES_ROWS > rows
+  const controlRows = rowsOf(isPacked)
+  const triesRows = stage.table && controlRows + 1 + MIN_TRIES_ROWS <= rows ? MIN_TRIES_ROWS : 0
+  return { controls: isPacked ? 'packed' : 'rows', controlRows, triesRows, gap: 1 }
+}
+
+const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
+  const { rows, stageColumns: columns } = layout
+  const { showList, table, needsTries } = stage
+  const { panels, range } = currentPicturesOf(stage, layout)
+  const ranges = [range, ...sampleRangesOf(stage, layout)]
+  const [min = 0, ideal = 0, max = 0] = (['min', 'ideal', 'max'] as const).map(name =>
+    Math.max(...ranges.map(candidate => candidate[name])),
+  )
+  const heights = { minPictureRows: min, idealPictureRows: ideal }
+  if (layout.sideColumns > 0) return { ...heights, pictureRows: Math.min(rows, max), ...planSideColumn(stage, layout) }
+  const isStoryOnly = panels.every(({ section }) => section === 'story')
+  const storyMin = !isStoryOnly && showList.includes('story') && !isPanel(layout) ? MIN_STORY_ROWS - 1 : 0
+  const controlLayouts = (layout.isSideBySide ? (['rows', 'packed'] as const) : []).map(controls => ({
+    controls,
+    controlRows: stage.drawControls(columns, controls === 'packed', PLAIN_THEME).length,
+  }))
+  // In a panel the controls can go under the words, so the picture need not shrink for them.
+  const layouts = (isPanel(layout) ? [ideal] : [ideal, min]).flatMap(pictureRows =>
+    controlLayouts.flatMap(({ controls, controlRows }) =>
+      (table ? [MIN_TRIES_ROWS, MIN_TRIES_ROWS - 1, 0] : [0]).flatMap(triesRows =>
+        ([1, 0] as const).map(gap => {
+          const blocks = [controlRows, triesRows, storyMin].filter(height => height > 0)
+          const spare = rows - pictureRows - sum(blocks.map(height => height + gap))
+          return { ...heights, pictureRows, controls, controlRows, triesRows, gap, spare }
+        }),
+      ),
+    ),
+  )
+  const fitting = layouts.filter(({ spare }) => spare >= 0)
+  // The tries come before blank rows, and before the picture's ideal size if the page was written for them.
+  const withTries = fitting.filter(
+    ({ triesRows, pictureRows, gap }) =>
+      triesRows === MIN_TRIES_ROWS && (pictureRows === ideal || needsTries || gap === 1),
+  )
+  const withFewTries = fitting.filter(({ triesRows, pictureRows }) => triesRows > 0 && pictureRows === ideal)
+  const others = fitting.filter(({ triesRows }) => triesRows !== MIN_TRIES_ROWS - 1)
+  // A machine's choices keep a row each, even if its list of past steps then gets shorter.
+  const withChoiceRows = stage.ownPanel ? others.filter(({ controls }) => controls === 'rows') : []
+  const candidates = [withChoiceRows, withTries, withFewTries].find(({ length }) => length > 0) ?? others
+  const plan = candidates.find(({ gap }) => gap === 1) ?? candidates[0]
+  if (plan === undefined) {
+    const pictureRows = Math.max(min, Math.min(ideal, storyMin === 0 ? rows : rows - storyMin - 1))
+    return {
+      pictureRows: isStoryOnly ? rows : Math.min(rows, pictureRows),
+      ...heights,
+      controls: 'elsewhere',
+      controlRows: 0,
+      triesRows: 0,
+      gap: 0,
+    }
+  }
+  const toIdeal = Math.min(plan.spare, Math.max(0, ideal - plan.pictureRows))
+  const forStory = isStoryOnly ? 0 : ROOMY_STORY_ROWS - storyMin
+  const moreTries =
+    plan.triesRows && Math.max(0, Math.min(MAX_TRIES_ROWS - MIN_TRIES_ROWS, plan.spare - toIdeal - forStory))
+  const toMax = Math.max(0, Math.min(max - ideal, plan.spare - toIdeal - moreTries - forStory))
+  return { ...plan, pictureRows: plan.pictureRows + toIdeal + toMax, triesRows: plan.triesRows + moreTries }
+}
+
+const plans = new WeakMap<PageStage, Map<string, StagePlan>>()
+
+/** Plans are cached by layout, because drawing one frame needs them several times, for two different heights. */
+export const planStage = (stage: PageStage, layout: Layout): StagePlan => {
+  const known = plans.get(stage) ?? new Map<string, StagePlan>()
+  const key = `${Object.values(layout)}`
+  const plan = known.get(key) ?? computePlan(stage, layout)
+  plans.set(stage, known.set(key, plan))
+  return plan
+}
+
+export const rowsAboveStory = ({ pictureRows, controlRows, triesRows, gap }: StagePlan): number =>
+  pictureRows + sum([controlRows, triesRows].map(rows => rows && rows + gap))
+
+export const padded = (lines: readonly Line[], rows: number): readonly Line[] =>
+  Array.from({ length: rows }, (_, row) => lines[row] ?? blankLine)
+
+const drawPictures = memoizeLast(drawPanelStack)
+
+const drawStoryIn = (stage: PageStage, columns: number, rows: number, theme: Theme): readonly Line[] => {
+  const { story } = stageOptionsOf(stage, theme)
+  if (story.lines.length === 0) return []
+  return rows >= MIN_STORY_ROWS - 1
+    ? storyPanel(story, null).draw(columns, rows, theme)
+    : storyRows(story, columns, rows, theme).map(({ text }) => text)
+}
+
+/** After a switch is turned, a screen reader gets the result without the story. Space plays the story. */
+const describeStage = (stage: PageStage, layout: Layout, theme: Theme): readonly Line[] => {
+  const panels = createStagePanels(stageContextOf(stage.run, layout, stageOptionsOf(stage, theme)), true)
+  if (stage.ownPanel) return withOwnPanel(panels, stage.ownPanel).flatMap(panel => panel.describe(theme))
+  const isStoryLeftOut = stage.hasStoryElsewhere || (showsResult(stage.run) && panels.length > 1)
+  return [...panels, ...troublePanelsOf(stage.showList, stage.run.session)].flatMap(panel =>
+    isStoryLeftOut && panel.section === 'story' ? [] : panel.describe(theme),
+  )
+}
+
+/** The controls, the tries and the story, under `picture` if they share its column. */
+const drawColumn = (
+  stage: PageStage,
+  layout: Layout,
+  theme: Theme,
+  picture: readonly Line[],
+  visibleRows: number,
+): readonly Line[] => {
+  const room = Math.min(layout.rows, visibleRows)
+  const { table, isLive, story } = stage
+  const columns = layout.sideColumns || layout.stageColumns
+  const plan = planStage(stage, layout)
+  const isStoryPictured = currentPicturesOf(stage, layout).panels.some(({ section }) => section === 'story')
+  const blocks = [
+    picture,
+    plan.controls === 'elsewhere' ? [] : stage.drawControls(columns, plan.controls === 'packed', theme),
+  ].filter(block => block.length > 0)
+  if (table && plan.triesRows > 0) {
+    // The table grows into the story's rows, except for the few of a story that the page asks for.
+    const keepsStory = stage.showList.includes('story') && !isStoryPictured
+    const taken = sum(blocks.map(({ length }) => length + plan.gap)) + (keepsStory ? MIN_STORY_ROWS : 0)
+    const tries = drawTries(table, { columns, rows: Math.max(plan.triesRows, room - taken) }, theme)
+    blocks.push(padded(tries, Math.max(plan.triesRows, tries.length)))
+  }
+  const above = blocks.flatMap((block, index) => (index > 0 && plan.gap ? [blankLine, ...block] : block))
+  if (!isLive || isStoryPictured) return above
+  const hasGap = above.length > 0 && layout.rows - above.length > MIN_STORY_ROWS - plan.gap
+  // A preview is part of the question, so it takes the blank rows above it, and on a low screen makes the stage scroll.
+  const wantedRows = story.isPreview ? 1 + countStoryRows(story.lines, columns) : 0
+  const top = [...above, ...(hasGap ? [blankLine] : [])].slice(0, Math.max(countUsedRows(above), room - wantedRows))
+  if (layout.isLow && wantedRows > room - top.length && story.isPreview) {
+    // The last row in view says how to scroll, so a heading just above it would have nothing under it.
+    const spacer = top.length === visibleRows - 2 && wantedRows > 2 ? [blankLine] : []
+    return [...top, ...spacer, ...drawStoryIn(stage, columns, Math.max(MIN_STORY_ROWS, wantedRows), theme)]
+  }
+  // Without a heading, a sentence would look like one more try.
+  const minStoryRoom = plan.triesRows > 0 ? MIN_STORY_ROWS : 1
+  return room - above.length < minStoryRoom ? above : [...top, ...drawStoryIn(stage, columns, room - top.length, theme)]
+}
+
+export interface LaidOutStage {
+  readonly height: number
+  draw(top: number): readonly Line[]
+  /** The id of the node or message in a cell, counted from the picture's top. Unset if no picture is drawn. */
+  readonly hitTest?: ((x: number, y: number) => string | null) | undefined
+}
+
+/** With fewer `visibleRows` the story gives way, then the picture is drawn smaller, and after that it scrolls. */
+export const layOutPageStage = (
+  stage: PageStage,
+  layout: Layout,
+  theme: Theme,
+  visibleRows = layout.rows,
+): LaidOutStage => {
+  const { rows, stageColumns: columns } = layout
+  const { table } = stage
+  if (isStageEmpty(stage)) return { height: 0, draw: () => [] }
+  if (theme.screenReader || stage.showsOnlyTries) {
+    const controls = [...stage.drawControls(columns, false, theme), blankLine]
+    const lines = [
+      ...(theme.screenReader ? describeStage(stage, layout, theme) : []),
+      ...controls,
+      ...(table ? drawTries(table, { columns, rows: rows - controls.length }, theme) : []),
+    ]
+    return { height: 0, draw: () => lines }
+  }
+  const plan = planStage(stage, layout)
+  const { panels } = currentPicturesOf(stage, layout)
+  // No key opens a folded row, so in a panel the picture scrolls instead.
+  const rowsToUnfold = isPanel(layout) ? rowsToUnfoldStack(panels.filter(({ isOptional }) => !isOptional)) : 0
+  const pictureRows = Math.max(
+    plan.minPictureRows,
+    Math.min(plan.idealPictureRows, plan.minPictureRows + rowsToUnfold),
+    visibleRows > rows ? visibleRows : Math.min(plan.pictureRows, visibleRows),
+  )
+  const picture = padded(drawPictures(panels, pictureColumnsOf(layout), pictureRows, theme), pictureRows)
+  const column = drawColumn(stage, layout, theme, layout.sideColumns > 0 ? [] : picture, visibleRows)
+  const hitTest = (x: number, y: number): string | null => {
+    const width = pictureColumnsOf(layout)
+    const placed = layOutPanelStack(panels, width, pictureRows).find(({ top, height }) => y >= top && y < top + height)
+    return placed?.panel.hitTest?.(width, placed.height, x, y - placed.top) ?? null
+  }
+  if (layout.sideColumns === 0)
+    return { height: countUsedRows(column), hitTest, draw: top => stageInView(column, visibleRows, top) }
+  return {
+    height: Math.max(countUsedRows(picture), countUsedRows(column)),
+    hitTest,
+    draw: top =>
+      withSideColumn(stageInView(picture, visibleRows, top), stageInView(column, visibleRows, top), layout, theme),
+  }
+}

@@ -1,0 +1,38 @@
+import type { PageStop } from '../../../course/lesson/page-stops.ts'
+import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
+import { currentPageOf } from '../../../course/play/page-position.ts'
+import { predictionPagesOf, stopsOfPrediction } from '../../../course/play/prediction-page.ts'
+import { momentOf } from '../../../engine/player/forecast.ts'
+import { currentForecastOf } from '../../../engine/player/playback.ts'
+import { latestPageStop } from '../../../engine/player/stops.ts'
+import type { Line } from '../../terminal/line.ts'
+import { inlinesToSpans } from '../../widgets/prose/prose-lines.ts'
+import type { PageState } from './page-state.ts'
+
+const asksForMove = ({ controls }: PageState, { key }: PageStop): boolean => controls.moves.includes(key ?? '')
+
+/** The page's stop that the run has passed last, unless the learner has done what it asks for. */
+const currentStopOf = (state: PageState): PageStop | undefined => {
+  const { run, lesson, task } = state
+  const page = currentPageOf(state)
+  const forecast = currentForecastOf(run)
+  if (forecast === null || task.kind === 'answer') return undefined
+  const pages = predictionPagesOf(lesson, page)
+  const stops = pages === null ? page.stops : stopsOfPrediction(pages)
+  const stop = stops?.[latestPageStop(forecast, momentOf(run.session))]
+  // A run that is going to win has had that move.
+  return stop && forecast.end === 'reached' && asksForMove(state, stop) ? undefined : stop
+}
+
+export const stopSentence = (state: PageState): Line | null => {
+  const stop = currentStopOf(state)
+  return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
+}
+
+/** The letter of the move that the current stop asks for. */
+export const moveAskedByStop = (state: PageState): string | null => {
+  const stop = currentStopOf(state)
+  return stop && asksForMove(state, stop) ? (stop.key ?? null) : null
+}
+
+export const stopAsksForMove = (state: PageState): boolean => moveAskedByStop(state) !== null

@@ -1,0 +1,46 @@
+import { unopenedPageAt } from '../../../course/play/opened-page.ts'
+import { currentPageOf } from '../../../course/play/page-position.ts'
+import { predictionPagesOf } from '../../../course/play/prediction-page.ts'
+import { areShallowEqual, memoizeLast } from '../../../engine/kernel/memoize-last.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { fitProseColumns, type Layout } from '../../widgets/screen/layout.ts'
+import { type LessonState, lessonStateOf } from './lesson-state.ts'
+import { pageLines, spacedPageLines } from './page-lines.ts'
+
+/** A row for each switch, and one for all moves. */
+const estimateControlRows = (state: LessonState): number => {
+  const { knobs } = state.task.kind === 'puzzle' ? state.task.lab : state.lab
+  const { offeredKeys } = currentPageOf(state)
+  const switches = offeredKeys.filter(letter => knobs.some(({ key }) => key === letter)).length
+  return Math.min(offeredKeys.length, switches + 1)
+}
+
+/** The blank row above a task is no loss, but to lose those between paragraphs is as bad as one hidden row. */
+const countMissingRows = (state: LessonState, layout: Layout, theme: Theme): number => {
+  const room = { ...layout, rows: layout.rows - (layout.sideColumns > 0 ? 0 : estimateControlRows(state)) }
+  const { length } = pageLines(state, room, theme)
+  const lostGaps = spacedPageLines(state, room, theme).length - length
+  return length - room.rows + Number(lostGaps > 1)
+}
+
+const dependenciesOf = ({ lesson, page }: LessonState, { size }: ScreenContext): readonly unknown[] => [
+  lesson,
+  page,
+  size.columns,
+  size.rows,
+]
+
+/**
+ * The width of a page's words in a panel. The page is measured before its run, and an answer by its question, so that
+ * nothing the learner does moves the picture.
+ */
+export const pageProseColumnsOf = memoizeLast(
+  (state: LessonState, { size, theme, progress }: ScreenContext): number => {
+    const { lesson, lab, page, task } = state
+    const isUnderQuestion = task.kind === 'answer' && predictionPagesOf(lesson, currentPageOf(state))?.sharesPicture
+    const unopened = lessonStateOf(unopenedPageAt(lesson, lab, isUnderQuestion ? page - 1 : page), progress)
+    return fitProseColumns(size, layout => countMissingRows(unopened, layout, theme))
+  },
+  (a, b) => areShallowEqual(dependenciesOf(...a), dependenciesOf(...b)),
+)

@@ -1,0 +1,244 @@
+import { Text } from 'ink'
+import type { ReactNode } from 'react'
+import { allLessons } from '../../../../course/catalogue/course.ts'
+import { lessonProgress } from '../../../../course/learner/progress.ts'
+import { displayedPageNumber, pagePosition } from '../../../../course/lesson/counted-pages.ts'
+import { headingAt } from '../../../../course/lesson/heading.ts'
+import { isChapter, type Lesson } from '../../../../course/lesson/lesson.ts'
+import type { Page } from '../../../../course/lesson/page.ts'
+import { selfStudyMinutes } from '../../../../course/lesson/self-study-minutes.ts'
+import { isFullWidthPage } from '../../../../course/lesson/to-remember-page.ts'
+import { currentPageOf, isLastPage } from '../../../../course/play/page-position.ts'
+import { findRoute } from '../../../../course/route/route.ts'
+import { formatCount } from '../../../../engine/kernel/plural.ts'
+import { formatTimeOf } from '../../../stage/time-bar.ts'
+import { type Line, lineWidth } from '../../../terminal/line.ts'
+import type { Theme } from '../../../terminal/theme.ts'
+import { stringWidth } from '../../../terminal/width.ts'
+import { countUsedRows } from '../../../widgets/prose/line-blocks.ts'
+import { Lines } from '../../../widgets/prose/lines.tsx'
+import { withOptionCursor } from '../../../widgets/prose/numbered-options.ts'
+import { StyledText } from '../../../widgets/prose/styled-text.tsx'
+import type { ScreenComponentProps, ScreenContext } from '../../../widgets/screen/context.ts'
+import type { KeyHint } from '../../../widgets/screen/keys.tsx'
+import { bodyColumnsOf, layoutOf, rowsAboveKeys } from '../../../widgets/screen/layout.ts'
+import { type PagedText, readsOn, stageTopOf, wordsInView } from '../../../widgets/screen/pager.ts'
+import { readingHintsAfter } from '../../../widgets/screen/reading-hints.ts'
+import { Screen } from '../../../widgets/screen/screen.tsx'
+import { activityAfterLesson, showsLessonEnd } from '../../home/lesson-end.ts'
+import { entryAfterStop, routeListOf } from '../../route/route-list.ts'
+import { describeStepsToQuiz, labelOfNextOnRoute, suggestsBreak } from '../../route/route-overview.ts'
+import { RouteProgressIndicator } from '../../route/route-progress-indicator.tsx'
+import type { NextActivity } from '../../workshop/plan-order.ts'
+import { answerExplanationFooter, instructorNotice } from '../../workshop/projector.ts'
+import { footerDuringVote } from '../../workshop/vote.ts'
+import type { WorkshopFooter } from '../../workshop/workshop.ts'
+import { chapterMarkOf } from '../chapter-mark.ts'
+import { describeExerciseOffers } from '../exercise-offer.ts'
+import { faultGoalOf } from '../fault-keys.ts'
+import type { LessonState } from '../lesson-state.ts'
+import { withFurtherReading } from '../page-frame.ts'
+import { hintOfPerson, peopleOnPage } from '../page-scene.ts'
+import { padded } from '../page-stage.ts'
+import { describeDone, pageStatusOf } from '../page-status.ts'
+import { hasTimeBar, isPageLive } from '../run-status.ts'
+import { unplayedPredictionOf } from '../tasks/kinds.ts'
+import { tipsShownOf } from '../tips.ts'
+import { isBeforeChoiceOfRoute, lessonKeyHints } from './lesson-footer.ts'
+import { type PageView, pageViewOf } from './page-view.ts'
+
+/** The margins of the title row, and a gap after the title. */
+const TITLE_PADDING_COLUMNS = 3
+
+const lessonMarkOf = (state: LessonState, { course, theme }: ScreenContext): string => {
+  const lessons = allLessons(course)
+  const number = lessons.findIndex(({ id }) => id === state.lesson.id) + 1
+  const noun = lessons.some(isChapter) ? 'chapter' : 'lesson'
+  return lessons.length > 1 && number > 0 ? chapterMarkOf(state, `${noun} ${number}`, theme) : ''
+}
+
+export const LessonProgressIndicator = ({
+  context,
+  state,
+  title,
+}: ScreenComponentProps<LessonState> & { readonly title: string }): ReactNode => {
+  const { glyph, screenReader } = context.theme
+  const { role } = context.workshop
+  const { speed } = context.settings
+  const { lesson, page: pageIndex } = state
+  const route = findRoute(context.course, lesson.route)
+  if (route !== undefined) return <RouteProgressIndicator context={context} state={state} route={route} />
+  if (isBeforeChoiceOfRoute(state, context)) return null
+  const index = displayedPageNumber(lesson, currentPageOf(state)) - 1
+  const { position, count } = pagePosition(lesson, currentPageOf(state))
+  const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
+  const prefix = {
+    alone: index === 0 ? `${formatCount(selfStudyMinutes(lesson), 'minute')}  ` : '',
+    participant: '# done/help  ',
+    instructor: '',
+  }[role]
+  const mark = lessonMarkOf(state, context)
+  if (screenReader) return <StyledText>{`${mark}${prefix}${sectionLabel}page ${position} of ${count}`}</StyledText>
+  const remark = speed === 1 || role !== 'alone' ? prefix : `speed ${speed}x  `
+  const numbers = `${position}/${count}`
+  const dots = [glyph.event.repeat(position), `${glyph.open.repeat(count - position)}  `]
+  const fits = (parts: readonly string[]): boolean =>
+    stringWidth([title, mark, sectionLabel, numbers, ...parts].join('')) + TITLE_PADDING_COLUMNS <= context.size.columns
+  const [filledDots = '', openDots = ''] = fits([remark, ...dots]) ? dots : []
+  return (
+    <Text>
+      <StyledText style="ok">{mark}</StyledText>
+      <StyledText style="dim">{role !== 'alone' || fits([remark]) ? remark : ''}</StyledText>
+      <StyledText style="accent">{sectionLabel + filledDots}</StyledText>
+      <StyledText style="dim">{openDots + numbers}</StyledText>
+    </Text>
+  )
+}
+
+/** Null if the home screen comes next. */
+const activityAfterLastPage = (
+  context: ScreenContext,
+  { id, route: routeId }: Lesson,
+  { optional }: Page,
+): NextActivity | null => {
+  const route = findRoute(context.course, routeId)
+  if (route !== undefined) {
+    const stop = route.stops.find(({ lesson }) => lesson === id)
+    const next = entryAfterStop(routeListOf(route.id, context), id)
+    if (stop?.ask !== undefined) return { label: 'a question' }
+    return { label: stop && suggestsBreak(stop, next) ? 'a break' : labelOfNextOnRoute(route, next) }
+  }
+  if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
+  return !optional && showsLessonEnd(context, id) ? { label: 'the summary' } : activityAfterLesson(context, id)
+}
+
+const workshopFooterOf = (state: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>
+  footerDuringVote(state, role) ?? (role === 'instructor' ? answerExplanationFooter(state.task) : null)
+
+/** A route's quiz, or else the exercises that a last page offers. */
+const describeWhatFollows = (state: LessonState, context: ScreenContext): string | null => {
+  const { lesson } = state
+  const route = findRoute(context.course, lesson.route)
+  if (route === undefined) return describeExerciseOffers(state, context)
+  return route.stops.at(-1)?.lesson === lesson.id && isLastPage(state) ? describeStepsToQuiz(route, context) : null
+}
+
+/** The row above the keys has room for one notice. These are the candidates, the most urgent first. */
+const noticeOf = (state: LessonState, context: ScreenContext, hasTextLeft = false): string | null => {
+  const { workshop, notice } = context
+  if (state.opening) return notice
+  const hasTip = tipsShownOf(state) > 0
+  const asked = unplayedPredictionOf(state)
+  return (
+    (workshop.role === 'instructor' && !hasTip ? instructorNotice(state, hasTextLeft) : null) ??
+    notice ??
+    workshopFooterOf(state, context)?.instruction ??
+    (asked ? asked.knobSummary : describeWhatFollows(state, context))
+  )
+}
+
+const OPENING_KEYS: readonly KeyHint[] = [
+  { key: '', label: 'Simulating...' },
+  { key: 'esc', label: 'leave' },
+]
+
+const viewOf = (state: LessonState, context: ScreenContext): PageView =>
+  pageViewOf(state, context, noticeOf(state, { ...context, notice: null }))
+
+export const pagedTextOfLesson = (state: LessonState, context: ScreenContext): PagedText => viewOf(state, context).text
+
+const keyHintsOf = (
+  state: LessonState,
+  context: ScreenContext,
+  { hasControlsOnStage }: PageView,
+): readonly KeyHint[] => {
+  const page = currentPageOf(state)
+  if (state.opening && !isFullWidthPage(page)) return OPENING_KEYS
+  // Without a time bar, the footer says that the page is done.
+  const done = hasControlsOnStage && isPageLive(state) ? null : describeDone(state)
+  return lessonKeyHints(
+    state,
+    context,
+    isLastPage(state) ? activityAfterLastPage(context, state.lesson, page) : null,
+    done === null ? [] : [{ key: '', label: done }],
+    workshopFooterOf(state, context)?.keys,
+  )
+}
+
+/** The run's time as a hint in the footer, for a stage that has no room for the time bar. */
+const timeInWords = (
+  state: LessonState,
+  { hasControlsOnStage = true }: PageView,
+  { glyph }: Theme,
+): readonly KeyHint[] => {
+  if (hasControlsOnStage || !hasTimeBar(state) || unplayedPredictionOf(state)) return []
+  const isChosen = state.chosenRow > 0 && state.chosenRow === state.controls.switches.length
+  const short = `${isChosen ? `${glyph.pointer} ` : ''}time ${formatTimeOf(state.run)}`
+  return [{ key: '', label: describeDone(state) === null ? `${short}  ${pageStatusOf(state)}` : short, short }]
+}
+
+export const titleOf = ({ lesson, page }: LessonState, { course, workshop }: ScreenContext): string => {
+  const lessonNumber = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
+  const heading = headingAt(lesson, page)
+  return workshop.role === 'alone' ? heading : `${lessonNumber}. ${heading}`
+}
+
+/** A page's lasting notice takes the whole row. */
+const hintColumnsOf = (state: LessonState, context: ScreenContext, { hasTallStage, columns }: PageView): number => {
+  if (noticeOf(state, { ...context, notice: null }) !== null) return 0
+  return hasTallStage ? columns : bodyColumnsOf(context.size)
+}
+
+/** Keys right under the words would read as more of them, so their row then stays blank below that column. */
+const isColumnFull = (words: readonly Line[], view: PageView, { size, theme }: ScreenContext): boolean =>
+  rowsAboveKeys(layoutOf(size)) > 0 &&
+  !theme.screenReader &&
+  !view.text.isHidden &&
+  !view.controlsAcross?.length &&
+  countUsedRows(words) >= (view.columnRows ?? view.text.rows)
+
+/** Adds as many of the people's keys to the row above the footer as displace or shorten none of its `hints`. */
+const withPeople = (state: LessonState, hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
+  const people = faultGoalOf(state) ? [] : peopleOnPage(state).map(hintOfPerson)
+  const rows = people.map((_, index) => [...hints, ...people.slice(0, index + 1)])
+  return rows.findLast(row => lineWidth(readingHintsAfter([], row, Number.POSITIVE_INFINITY)) <= columns) ?? hints
+}
+
+export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
+  const title = titleOf(state, context)
+  const view = viewOf(state, context)
+  const { text, timeline, controlsUnderWords = [] } = view
+  const inView = wordsInView(text, context)
+  const { lines, hints } = withFurtherReading(state, context, view, inView)
+  const isFull = isColumnFull(inView, view, context)
+  const usualHints = [...hints, ...timeInWords(state, view, context.theme)]
+  const hintColumns = isFull ? 0 : hintColumnsOf(state, context, view)
+  const row = withPeople(state, usualHints, context.theme.screenReader ? Number.POSITIVE_INFINITY : hintColumns)
+  // A tall stage takes the row of the hints, which then stand beside it, under the words.
+  const hasHintsInPane = view.hasTallStage && context.notice === null && !context.theme.screenReader
+  const below = [...controlsUnderWords, ...(hasHintsInPane ? [readingHintsAfter([], row, view.columns)] : [])]
+  const words = below.length === 0 ? lines : [...padded(lines, text.rows), ...below]
+  const drawn = view.drawStage?.(stageTopOf(text, context)) ?? []
+  const stage = ['questions', 'routine'].includes(state.task.kind) ? withOptionCursor(drawn, context) : drawn
+  return (
+    <Screen
+      context={context}
+      title={title}
+      indicator={<LessonProgressIndicator context={context} state={state} title={title} />}
+      prose={<Lines lines={withOptionCursor(words, context)} />}
+      proseColumns={view.columns}
+      stage={stage}
+      {...(timeline && { fullWidthLines: timeline })}
+      hasTallStage={view.hasTallStage ?? false}
+      screenReaderGetsFullStage
+      keptRows={Math.max(text.isHidden ? 0 : countUsedRows(words), view.keptStageRows ?? countUsedRows(stage))}
+      verdictLines={view.verdictLines ?? []}
+      controls={view.controlsAcross ?? []}
+      notice={noticeOf(state, context, readsOn(text, context))}
+      readingHints={hasHintsInPane ? [] : context.notice === null ? row : usualHints}
+      hasHintsUnderStage={isFull}
+      readsOn={readsOn(text, context)}
+      commonKeyHints={keyHintsOf(state, context, view)}
+    />
+  )
+}

@@ -1,0 +1,181 @@
+import { lessonProgress } from '../../../../course/learner/progress.ts'
+import { gameOfPage } from '../../../../course/play/lesson-games.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import type { TaskOf } from '../../../../course/play/task.ts'
+import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
+import { isGoalReached } from '../../../../engine/lab/tasks/goal-parts.ts'
+import { goalsOf, unmetGoalsOf } from '../../../../engine/player/direction.ts'
+import { isAtFinalMoment, jumpToStop, playStageRun } from '../../../../engine/player/playback.ts'
+import { isPlaying, showsResult } from '../../../../engine/player/playback-state.ts'
+import { createStageRun, withDirection } from '../../../../engine/player/stage-run.ts'
+import { type Verdict, verdictToShow } from '../../../../engine/player/verdict.ts'
+import { line } from '../../../terminal/line.ts'
+import { sanitizeLine } from '../../../terminal/sanitize.ts'
+import type { Theme } from '../../../terminal/theme.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../../terminal/wrap-text.ts'
+import { joinWithBlankRows, type LineBlock } from '../../../widgets/prose/line-blocks.ts'
+import { proseLines, withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
+import type { Layout } from '../../../widgets/screen/layout.ts'
+import { conditionMark, type TaskRoom } from '../checklist.ts'
+import { type PageState, shownVerdictOf, showsSolvedText, withTaskChanges } from '../page-state.ts'
+import { hasTimeBar } from '../run-status.ts'
+import { describeEarlierWin, isSameSetting, triesHeadingsOf, tryOfGoal, withTry } from '../tries.ts'
+import { goalLines } from './goal-lines.ts'
+import { skipOnEnter, type TaskKind, type TaskTransition, turnPageOnEnter } from './task-kind.ts'
+import { showTipOrSolution } from './tip-key.ts'
+
+export interface GoalTask extends TaskOf<'goal'> {
+  /** A goal's id stays here for good, even on a later visit. */
+  readonly reached: readonly string[]
+  readonly tipsShown: number
+}
+
+export const GOAL_IS_OPEN = 'The goal is still open. Press enter again to skip it, or t for a tip.'
+
+type GoalState = PageState<GoalTask>
+
+/** The first goal that the learner has not reached in any run. */
+export const openGoalOf = ({ goals, reached }: GoalTask): Goal | undefined =>
+  goals.find(({ id }) => !reached.includes(id))
+
+/** Once all goals are reached, the learner may go on playing with the last. */
+const goalInPlay = (state: GoalState): Goal | undefined => openGoalOf(state.task) ?? state.task.goals.at(-1)
+
+/** Only where the switches alone decide, and no goal is left. */
+const earlierWinOf = (state: GoalState): string | null =>
+  state.controls.moves.length === 0 && openGoalOf(state.task) === undefined
+    ? describeEarlierWin(state.tries, state.controls.switches)
+    : null
+
+const verdictOnGoals = (state: GoalState, earlierWin: string | null): Verdict | null => {
+  const { controls, openingRun, tries, run } = state
+  const { session, direction } = run
+  if (isPlaying(run)) return null
+  const reached = goalsOf(direction).findLast(goal => isGoalReached(goal, session))
+  if (reached !== undefined && (unmetGoalsOf(direction, session).length === 0 || isAtFinalMoment(run)))
+    return verdictToShow(gameOfPage(state, reached), run)
+  // A page that opens with a result only poses the problem.
+  const isOpening =
+    tries.length === 0 &&
+    showsResult(run) &&
+    isSameSetting(controls.switches, openingRun.session.settings, session.settings)
+  return isOpening
+    ? null
+    : verdictToShow(gameOfPage(state, goalInPlay(state)), run, earlierWin ? `You won with "${earlierWin}".` : undefined)
+}
+
+const judge = (before: GoalState): TaskTransition<GoalTask> => {
+  const { task, controls, lesson, run } = before
+  const goal = goalInPlay(before)
+  if (goal === undefined) return { state: before }
+  const { session } = run
+  const isTry = controls.switches.length > 0 && isAtFinalMoment(run) && (controls.moves.length === 0 || session.canUndo)
+  const tries = isTry ? withTry(before.tries, controls.switches, tryOfGoal(goal, session)) : before.tries
+  const state = { ...before, tries, verdict: verdictOnGoals(before, earlierWinOf({ ...before, tries })) }
+  const reached = task.goals.filter(({ id }) => !task.reached.includes(id)).filter(one => isGoalReached(one, session))
+  if (reached.length === 0) return { state }
+  return {
+    state: withTaskChanges(state, {
+      reached: [...task.reached, ...reached.map(({ id }) => id)],
+      tipsShown: 0,
+    }),
+    events: reached.map(({ id }) => ({ kind: 'goal-reached', lesson: lesson.id, goal: id, code: session.runCode() })),
+  }
+}
+
+const showSolution = (state: GoalState, { solution: { settings, seed, commands } }: Goal): GoalState => {
+  const { script, direction, showsBackgroundTraffic, session } = state.run
+  const solution = createStageRun(
+    state.lab,
+    { settings, seed, commands, untilUs: session.untilUs },
+    showsBackgroundTraffic,
+  )
+  return { ...state, run: playStageRun(withDirection({ ...solution, script }, direction)) }
+}
+
+/** The goals count as reached on this visit only, so that the learner's progress gets no credit for them. */
+const showSolved = (state: GoalState): TaskTransition<GoalTask> => {
+  const { goals } = state.task
+  const goal = goals.at(-1)
+  if (goal === undefined) return { state }
+  let run = jumpToStop(showSolution(state, goal).run)
+  for (const _stop of currentPageOf(state).stops ?? [])
+    if (!isGoalReached(goal, run.session)) run = jumpToStop(playStageRun(run))
+  return judge(withTaskChanges({ ...state, run }, { reached: goals.map(({ id }) => id) }))
+}
+
+const showNextTip = (state: GoalState): TaskTransition<GoalTask> => {
+  const goal = openGoalOf(state.task)
+  const earlierWin = earlierWinOf(state)
+  if (earlierWin !== null)
+    return { state, notice: `Set "${earlierWin}" again to see why it wins, or press enter to go on.` }
+  if (goal === undefined) return { state, notice: 'The goal is reached. Press enter to go on.' }
+  return showTipOrSolution(state, goal, before => showSolution(before, goal))
+}
+
+const checklistLines = (state: GoalState, room: TaskRoom, theme: Theme): LineBlock => {
+  const { goals, reached } = state.task
+  return joinWithBlankRows(goals.map(goal => goalLines(goal, reached.includes(goal.id), state, room, theme)))
+}
+
+/** The goal's `why` leads into the page's text for a win. The steps give way first, because they are all ticked. */
+export const solvedPaneOf = (
+  state: PageState,
+  headlinesIn: (columns: number) => LineBlock,
+  checklistIn: (columns: number) => LineBlock,
+  { proseColumns, rows, isLow }: Layout,
+  theme: Theme,
+): LineBlock | null => {
+  if (!showsSolvedText(state)) return null
+  const { title, onceSolved = [] } = currentPageOf(state)
+  const columns = wrapWidthOf(proseColumns, theme)
+  const heading = wrapToWidth(line(title, 'title'), columns)
+  const why = wrapToWidth(line(withNoBreakSpaces(sanitizeLine(shownVerdictOf(state)?.text ?? ''))), columns)
+  const words = joinWithBlankRows([why, proseLines(onceSolved, columns, theme.screenReader)])
+  const goals = headlinesIn(columns)
+  const roomy = joinWithBlankRows([heading, checklistIn(columns), words])
+  if (roomy.length <= rows && !isLow) return roomy
+  return joinWithBlankRows([[...heading, ...goals], words])
+}
+
+export const goalKind: TaskKind<GoalTask> = {
+  start(task, lessonId, progress) {
+    const reachedBefore = lessonProgress(progress, lessonId).goals
+    return { ...task, reached: task.goals.flatMap(({ id }) => (reachedBefore.has(id) ? id : [])), tipsShown: 0 }
+  },
+  isFinished: state => openGoalOf(state.task) === undefined,
+  isTryingAgain: ({ task, run }) =>
+    !isPlaying(run) && unmetGoalsOf(run.direction, run.session).length === task.goals.length,
+  goalInPlay,
+  openGoal: ({ task }) => openGoalOf(task),
+  enter: state =>
+    openGoalOf(state.task) === undefined
+      ? turnPageOnEnter()
+      : skipOnEnter({ label: 'skip the goal', short: 'skip goal' }, GOAL_IS_OPEN),
+  onOpened: state => (state.lesson.pageShownSolved === currentPageOf(state).id ? showSolved(state) : { state }),
+  onRunAction: (state, action) => (action === 'tip' ? showNextTip(state) : null),
+  judge,
+  lines: checklistLines,
+  wholePane: (state, layout, theme) =>
+    solvedPaneOf(
+      state,
+      columns =>
+        state.task.goals.flatMap(({ description }) =>
+          wrapAfterPrefix(conditionMark(true, theme), line(description, 'strong'), columns),
+        ),
+      columns => checklistLines(state, { columns, isTight: true }, theme),
+      layout,
+      theme,
+    ),
+  prompt(state, hasTurnedSwitch) {
+    const { task, run, tries, controls } = state
+    const isFirstTry = task.reached.length === 0 && showsResult(run) && tries.length <= 1
+    return isFirstTry && !hasTurnedSwitch && controls.switches.length > 0 && hasTimeBar(state)
+      ? 'The picture shows the result. Turn a switch, or watch the run with'
+      : null
+  },
+  triesHeadings(state) {
+    const goal = goalInPlay(state)
+    return goal ? triesHeadingsOf(goal) : null
+  },
+}

@@ -1,0 +1,171 @@
+import type { NewProgressEvent } from '../../../../course/events/progress-event.ts'
+import type { Progress } from '../../../../course/learner/progress.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import {
+  type PredictionPicture,
+  predictionDirectionOf,
+  predictionPagesOf,
+} from '../../../../course/play/prediction-page.ts'
+import { createPredictionRun, rightOptionIndexOf } from '../../../../course/play/prediction-run.ts'
+import type { TaskOf } from '../../../../course/play/task.ts'
+import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
+import type { Lab } from '../../../../engine/lab/definition/lab.ts'
+import type { PredictionQuestion } from '../../../../engine/lab/definition/tasks.ts'
+import type { Direction } from '../../../../engine/player/direction.ts'
+import {
+  currentForecastOf,
+  isAtFinalMoment,
+  playStageRun,
+  showResult,
+  tickStageRun,
+} from '../../../../engine/player/playback.ts'
+import { type StageRun, stageRunWithSession, withDirection } from '../../../../engine/player/stage-run.ts'
+import { namedMomentOf } from '../../../../engine/player/stops.ts'
+import { hasLiveContent } from '../../../stage/requested-sections.ts'
+import type { KeyAction } from '../../../widgets/keymap.ts'
+import { digitsUpTo } from '../../../widgets/prose/numbered-options.ts'
+import { type PageState, withRun, withTaskChanges } from '../page-state.ts'
+import { correctOptionEvents, feedbackOnAnswer, type Marks, optionLines } from './prediction-options.ts'
+import {
+  digitOf,
+  type EnterAction,
+  skipOnEnter,
+  type TaskKind,
+  type TaskTransition,
+  turnPageOnEnter,
+} from './task-kind.ts'
+
+export interface PredictionTask extends TaskOf<'predict'>, Marks {
+  /**
+   * While it is `asking`, the first answer starts the run. In a workshop, or after pressing V, learners are `voting`:
+   * they vote, discuss and vote again before the run is `started`.
+   */
+  readonly phase: 'asking' | 'voting' | 'started'
+  /** The learner's latest round of voting: 1 before a workshop's discussion, 2 after it, or 0 for no vote yet. */
+  readonly lastVoteRound: number
+}
+
+type PredictionState = PageState<PredictionTask>
+
+/**
+ * `digit` is the number shown beside the option. The run starts later, in `onSaved`. With `voteRound`,
+ * the answer is a provisional vote, which replaces any earlier vote and does not start the run.
+ */
+export const answerPrediction = (
+  state: PredictionState,
+  digit: number,
+  voteRound?: number,
+): TaskTransition<PredictionTask> => {
+  const { task, lesson } = state
+  const isVote = voteRound !== undefined
+  if (task.chosenIndex !== null && !isVote) return { state }
+  const chosenIndex = task.order[digit - 1]
+  const option = chosenIndex === undefined ? undefined : task.prediction.options[chosenIndex]
+  if (chosenIndex === undefined || option === undefined) return { state }
+  const event: NewProgressEvent = {
+    kind: 'predicted',
+    lesson: lesson.id,
+    prediction: task.prediction.id,
+    option: option.id,
+    ...(isVote && { vote: voteRound }),
+  }
+  const vote = isVote && ({ phase: 'voting', lastVoteRound: voteRound } as const)
+  return { state: withTaskChanges(state, { chosenIndex, ...vote }), events: [event] }
+}
+
+/** Plays on from where `preview` stands or, without one, from the beginning. */
+export const playPrediction = (
+  { showList, showsBackgroundTraffic }: PredictionPicture,
+  lab: Lab,
+  prediction: PredictionQuestion,
+  direction: Direction,
+  preview: StageRun | null,
+): StageRun => {
+  const fresh = runToCompletion(createPredictionRun(lab, prediction, showsBackgroundTraffic))
+  const goesOn = preview !== null && !showList.includes('logs')
+  const run = goesOn ? stageRunWithSession(fresh, fresh.session.advanceTo(preview.setupEndUs)) : fresh
+  return (hasLiveContent(showList, lab) ? playStageRun : showResult)(withDirection(run, direction))
+}
+
+export const startPredictionRun = (state: PredictionState): PredictionState => {
+  const { task, lab, lesson } = state
+  const page = currentPageOf(state)
+  const pages = predictionPagesOf(lesson, page)
+  if (pages === null) return state
+  const direction = predictionDirectionOf(pages, lab, task.prediction, task.seen)
+  const run = playPrediction(page, lab, task.prediction, direction, state.run)
+  return withTaskChanges({ ...state, run }, { phase: 'started' })
+}
+
+/** At the decisive moment, marks the options. The answer's words appear too, if they belong to this picture. */
+const judge = (before: PredictionState, progress: Progress): TaskTransition<PredictionTask> => {
+  const { task, lesson, lab, run } = before
+  const forecast = currentForecastOf(run)
+  if (task.correctIndex !== null || forecast === null || !isAtFinalMoment(run)) return { state: before }
+  const correctIndex = runToCompletion(rightOptionIndexOf(lab, task.prediction, run))
+  const state = withTaskChanges(before, { correctIndex })
+  const { answer, sharesPicture } = predictionPagesOf(lesson, currentPageOf(state)) ?? {}
+  const isAtItsMoment = answer?.jumpToCondition === null || namedMomentOf(forecast) !== null
+  const isOpen = answer !== undefined && !answer.skipped && answer.unlockCode === undefined
+  const events = correctOptionEvents(state, progress)
+  return sharesPicture && isAtItsMoment && isOpen ? { state, events, turn: 'to-answer' } : { state, events }
+}
+
+const isAtInterimStop = ({ task }: PredictionState): boolean => task.phase === 'started' && task.correctIndex === null
+
+const enter = ({ task, lesson, page }: PredictionState): EnterAction<PredictionTask> => {
+  if (task.phase === 'started') {
+    const hasAnswerPage = lesson.pages[page + 1]?.task.kind === 'answer' && !lesson.pages[page + 1]?.skipped
+    const showAnswer = { does: 'go-on', label: 'explain the answer', short: 'explain' } as const
+    return { ...turnPageOnEnter(), ...(hasAnswerPage && showAnswer) }
+  }
+  // The run starts only once the answer is saved, and the page must not turn before that. A vote starts no run.
+  if (task.chosenIndex !== null && task.phase === 'asking')
+    return { does: 'go-on', label: 'wait', perform: state => ({ state }) }
+  return skipOnEnter(
+    { label: 'skip the question' },
+    'What do you expect? Press its number, or enter again to skip this.',
+  )
+}
+
+const PAGE_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous']
+
+export const predictionKind: TaskKind<PredictionTask> = {
+  start: task => ({
+    ...task,
+    chosenIndex: null,
+    correctIndex: null,
+    phase: 'asking',
+    lastVoteRound: 0,
+  }),
+  isFinished: ({ task }) => task.correctIndex !== null,
+  isAtInterimStop,
+  enter,
+  onKey(state, key) {
+    if (state.task.phase === 'started' || PAGE_ACTIONS.includes(key.action)) return null
+    const digit = digitOf(key)
+    return digit === null ? { state } : answerPrediction(state, digit)
+  },
+  onTick: (state, elapsedMs, progress) => judge(withRun(state, tickStageRun(state.run, elapsedMs)), progress),
+  judge,
+  onSaved(state, events) {
+    const { prediction, chosenIndex, phase } = state.task
+    const isSaved = events.some(event => event.kind === 'predicted' && event.prediction === prediction.id)
+    // A workshop's participants discuss and vote again before they watch.
+    return isSaved && chosenIndex !== null && phase === 'asking' ? startPredictionRun(state) : state
+  },
+  lines: ({ task }, { columns }, theme) => optionLines(task, columns, theme),
+  feedback: ({ task }) => feedbackOnAnswer(task),
+  status(state, { kind }) {
+    if (kind !== 'waits') return null
+    return isAtInterimStop(state) ? 'space goes on' : ''
+  },
+  keyHints: ({ task }) =>
+    task.phase === 'started'
+      ? null
+      : [{ key: digitsUpTo(task.order.length).join(' '), label: 'answer', isAnswer: true }],
+  options: ({ task, lesson, page }) =>
+    task.phase === 'started'
+      ? null
+      : { id: `${lesson.id} ${page} ${task.lastVoteRound}`, digits: digitsUpTo(task.order.length) },
+}

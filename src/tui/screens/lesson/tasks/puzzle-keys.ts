@@ -1,0 +1,199 @@
+import { gameOfPage } from '../../../../course/play/lesson-games.ts'
+import { createPuzzleRun } from '../../../../course/play/puzzle-run.ts'
+import { formatCount } from '../../../../engine/kernel/plural.ts'
+import { runToCompletion, SharedWork } from '../../../../engine/kernel/sliced.ts'
+import type { Knob } from '../../../../engine/lab/definition/lab.ts'
+import type { KnobSettings } from '../../../../engine/lab/language/knob-text.ts'
+import { isGoalReached } from '../../../../engine/lab/tasks/goal-parts.ts'
+import {
+  commandsOfKeyPresses,
+  countPuzzleMoves,
+  puzzleTimeLimitUs,
+  timedKeyPressesIn,
+} from '../../../../engine/lab/tasks/puzzle.ts'
+import { replayUntilCondition } from '../../../../engine/lab/tasks/replay-until-condition.ts'
+import { failedIndexesOf, tryDays, verdictOnDays } from '../../../../engine/player/days.ts'
+import { isAtFinalMoment, jumpToStop, playStageRun, tickStageRun } from '../../../../engine/player/playback.ts'
+import { isPlaying } from '../../../../engine/player/playback-state.ts'
+import {
+  createStageRun,
+  pauseStageRun,
+  type StageRun,
+  stageRunWithSession,
+  withDirection,
+} from '../../../../engine/player/stage-run.ts'
+import { verdictToShow } from '../../../../engine/player/verdict.ts'
+import { applyGameAction } from '../../../stage/run-controls.ts'
+import { editState } from '../../../widgets/edit-state.ts'
+import type { KeyAction } from '../../../widgets/keymap.ts'
+import { withTaskChanges } from '../page-state.ts'
+import { withTry } from '../tries.ts'
+import {
+  currentPuzzleMoves,
+  learnerSettingsOf,
+  type PuzzleState,
+  type PuzzleTask,
+  withNewAttempt,
+} from './puzzle-state.ts'
+import type { TaskTransition } from './task-kind.ts'
+import { showTipOrSolution } from './tip-key.ts'
+
+type PuzzleTransition = TaskTransition<PuzzleTask>
+
+const describeScore = ({ task, tries }: PuzzleState, moves: number): string => {
+  if (task.solution === 'showing') return 'That was the solution. Press ! to do it yourself.'
+  if (task.puzzle.kind === 'hold')
+    return `Solved ${tries.length === 1 ? 'at the first try' : `in ${tries.length} tries`}. Your settings pass every test.`
+  const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
+  const comparison =
+    moves > bestKnown
+      ? `It can be done in ${bestKnown}: press ! to try.`
+      : `That ${moves < bestKnown ? 'beats' : 'matches'} the best known solution.`
+  return `Solved in ${formatCount(moves, 'move')}. ${comparison}`
+}
+
+const solve = (state: PuzzleState): PuzzleTransition => {
+  const { task, lesson, run } = state
+  const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
+  const isBest = task.solution !== 'showing' && (task.fewestMoves === null || moves < task.fewestMoves)
+  const solved = editState(state, draft => {
+    draft.verdict = { kind: 'solved', text: describeScore(state, moves) }
+    draft.task.tipsShown = 0
+    if (task.phase === 'open') draft.task.phase = 'solved'
+    if (isBest) draft.task.fewestMoves = moves
+  })
+  const watched = task.solution !== 'unseen' && { watched: true }
+  const event = { kind: 'puzzle-solved', lesson: lesson.id, moves, code: run.session.runCode(), ...watched } as const
+  return { state: solved, events: isBest ? [event] : [] }
+}
+
+export const explainPuzzle = (state: PuzzleState): PuzzleState => {
+  const { task, run } = state
+  const condition = task.puzzle.explanation?.decisiveMoment
+  const moment = condition && replayUntilCondition(run.session, condition, run.session.nowUs + task.lab.untilUs)
+  return editState({ ...state, run: stageRunWithSession(run, moment ?? run.session) }, draft => {
+    draft.task.phase = 'explained'
+  })
+}
+
+const judgeBreakPuzzle = (state: PuzzleState): PuzzleTransition => {
+  const { task, run } = state
+  if (isGoalReached(task.puzzle, run.session)) return solve({ ...state, run: pauseStageRun(run) })
+  if (isPlaying(run) || task.phase !== 'open') return { state }
+  return { state: { ...state, verdict: verdictToShow(gameOfPage(state, state.task.puzzle), run) } }
+}
+
+/** Gives the result of all days, once the learner has seen the end of one. */
+const judgeHoldPuzzle = (before: PuzzleState): PuzzleTransition => {
+  const { task, run, controls } = before
+  const { days, scenarioIndex } = task
+  if (!('results' in days) || !isAtFinalMoment(run)) return { state: before }
+  const { results } = days
+  const [failedIndex = -1] = failedIndexesOf(results)
+  const isReached = failedIndex < 0
+  const cells = [{ holds: isReached, text: isReached ? 'every day' : `day ${failedIndex + 1}` }]
+  const result = { settings: learnerSettingsOf(before), isReached, cells, session: null }
+  const tries = task.solution === 'showing' ? before.tries : withTry(before.tries, controls.switches, result)
+  const state = withTaskChanges({ ...before, tries }, { days: { kind: 'judged', results } })
+  if (isReached) return solve(state)
+  return { state: { ...state, verdict: verdictOnDays(task.lab, result.settings, results, scenarioIndex) } }
+}
+
+export const judgePuzzle = (state: PuzzleState): PuzzleTransition => {
+  const verdict = isPlaying(state.run) && state.task.phase === 'open' ? null : state.verdict
+  return (state.task.puzzle.kind === 'hold' ? judgeHoldPuzzle : judgeBreakPuzzle)({ ...state, verdict })
+}
+
+const playDay = (state: PuzzleState, requestedIndex: number | null): PuzzleState => {
+  const { task, run } = state
+  const { lab, puzzle, days } = task
+  if (days.kind === 'untested' || days.kind === 'testing') {
+    const work = days.kind === 'testing' ? days.work : new SharedWork(tryDays(lab, puzzle, learnerSettingsOf(state)))
+    return withTaskChanges({ ...state, run: playStageRun(run) }, { days: { kind: 'testing', work, requestedIndex } })
+  }
+  const [failedIndex] = failedIndexesOf(days.results)
+  const hardestIndex = puzzle.explanation?.scenarioIndex ?? days.results.length - 1
+  const scenarioIndex = requestedIndex ?? failedIndex ?? hardestIndex
+  const day = runToCompletion(createPuzzleRun(task, scenarioIndex, learnerSettingsOf(state), run))
+  return withTaskChanges({ ...state, run: playStageRun(day) }, { scenarioIndex })
+}
+
+/** Keeps the knob settings, unless they come from the solution that was shown. */
+const restartAttempt = (state: PuzzleState, changes: KnobSettings = {}): PuzzleState => {
+  const task = withNewAttempt(state.task)
+  const settings = { ...(state.task.solution === 'showing' ? {} : learnerSettingsOf(state)), ...changes }
+  return { ...state, task, verdict: null, run: runToCompletion(createPuzzleRun(task, 0, settings, state.run)) }
+}
+
+/** The `switched` run is replaced if it belongs to the solution, or to a day after the first. */
+export const onSwitchInPuzzle = (state: PuzzleState, { name }: Knob, switched: StageRun): PuzzleState =>
+  state.task.solution === 'showing' || state.task.puzzle.kind === 'hold'
+    ? restartAttempt(state, { [name]: switched.session.initialSettings[name]! })
+    : { ...state, task: withNewAttempt(state.task), verdict: null, run: switched }
+
+const showSolution = (before: PuzzleState): PuzzleState => {
+  const { lab, puzzle } = before.task
+  const restarted = restartAttempt(before, { ...before.openingRun.session.settings, ...puzzle.solution.settings })
+  const state = editState(restarted, ({ task }) => {
+    task.solution = 'showing'
+    task.tipsShown = 0
+  })
+  if (puzzle.kind === 'hold') return playDay(state, null)
+  const { settings, commands } = puzzle.solution
+  const inputs = {
+    settings,
+    commands: commandsOfKeyPresses(timedKeyPressesIn(commands)),
+    untilUs: puzzleTimeLimitUs(lab),
+  }
+  const { direction, showsBackgroundTraffic } = state.run
+  return { ...state, run: playStageRun(withDirection(createStageRun(lab, inputs, showsBackgroundTraffic), direction)) }
+}
+
+/** A tip opens a solved puzzle again, for a shorter solution. Only the reason for a loss is kept. */
+const showNextTip = (state: PuzzleState): PuzzleTransition => {
+  const verdict = state.verdict?.kind === 'lost' ? state.verdict : null
+  return showTipOrSolution(withTaskChanges({ ...state, verdict }, { phase: 'open' }), state.task.puzzle, showSolution)
+}
+
+export const finishTesting = (state: PuzzleState): PuzzleState => {
+  const { days } = state.task
+  if (days.kind !== 'testing') return state
+  const results = runToCompletion(days.work.wait())
+  return playDay(withTaskChanges(state, { days: { kind: 'tested', results } }), days.requestedIndex)
+}
+
+export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransition => {
+  const { task, run } = state
+  if (task.days.kind === 'testing') return { state: task.days.work.advance() ? state : finishTesting(state) }
+  return isPlaying(run) ? judgePuzzle({ ...state, run: tickStageRun(run, elapsedMs) }) : { state }
+}
+
+/** Undo opens a solved puzzle again. */
+const undoInPuzzle = (state: PuzzleState): PuzzleTransition => {
+  const { run, ...notice } = applyGameAction(gameOfPage(state, state.task.puzzle), state.run, 'undo')
+  const reopened = withTaskChanges({ ...state, run, verdict: null }, { phase: 'open' })
+  return { ...notice, state: run === state.run ? state : reopened }
+}
+
+/** Null if the action does what it does on every page. */
+export const onPuzzleRunAction = (state: PuzzleState, action: KeyAction): PuzzleTransition | null => {
+  const { task } = state
+  if (action === 'tip') return showNextTip(state)
+  if (action === 'restart') return { state: restartAttempt(state) }
+  if (action === 'undo') return undoInPuzzle(state)
+  const movesForward = action === 'toggle-playback' || action === 'right'
+  const startsTest = task.puzzle.kind === 'hold' && movesForward && task.days.kind === 'untested'
+  return startsTest ? { state: playDay(state, null) } : null
+}
+
+export const onDigitInPuzzle = (state: PuzzleState, digit: number): PuzzleTransition => ({
+  state: state.task.puzzle.scenarios[digit - 1] === undefined ? state : { ...playDay(state, digit - 1), verdict: null },
+})
+
+/** A move after a win, or after the solution, is the first of a new attempt. */
+export const beforeMoveInPuzzle = (before: PuzzleState): PuzzleTransition => {
+  const state = finishTesting(before)
+  const arrived = isPlaying(state.run) ? judgePuzzle({ ...state, run: jumpToStop(state.run) }) : { state }
+  const { solution, phase } = arrived.state.task
+  return solution === 'showing' || phase !== 'open' ? { ...arrived, state: restartAttempt(arrived.state) } : arrived
+}

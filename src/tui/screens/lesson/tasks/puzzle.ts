@@ -1,0 +1,84 @@
+import { lessonProgress } from '../../../../course/learner/progress.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { screenLettersOf } from '../../../../engine/lab/definition/screen-letter.ts'
+import { isPlaying } from '../../../../engine/player/playback-state.ts'
+import { resetSkipWarning } from '../page-state.ts'
+import {
+  beforeMoveInPuzzle,
+  explainPuzzle,
+  finishTesting,
+  judgePuzzle,
+  onDigitInPuzzle,
+  onPuzzleRunAction,
+  onSwitchInPuzzle,
+  tickPuzzle,
+} from './puzzle-keys.ts'
+import { breakPuzzleLines, explainedPuzzleLines, holdPuzzleLines } from './puzzle-lines.ts'
+import { dayResultsOf, NEW_ATTEMPT_FIELDS, type PuzzleState, type PuzzleTask } from './puzzle-state.ts'
+import { digitOf, type EnterAction, skipOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
+
+const EXPLAIN: EnterAction<PuzzleTask> = {
+  does: 'explain',
+  label: 'why it works',
+  short: 'why',
+  perform: state => ({ state: explainPuzzle(state) }),
+}
+
+const describeDay = ({ task, run }: PuzzleState, isDone: boolean): string => {
+  if (dayResultsOf(task).length === 0) return 'space tests it'
+  const day = `day ${task.scenarioIndex + 1}`
+  if (isPlaying(run)) return `playing ${day}`
+  return task.phase !== 'open' && isDone ? `${day}, done` : day
+}
+
+export const puzzleKind: TaskKind<PuzzleTask> = {
+  start(task, lessonId, progress) {
+    const { puzzleMoves, tipsOpened } = lessonProgress(progress, lessonId)
+    // The solution is shown after the last tip, and counts as one more tip.
+    const solution = (tipsOpened.get(task.puzzle.id) ?? 0) > task.puzzle.tips.length ? 'seen' : 'unseen'
+    return { ...task, ...NEW_ATTEMPT_FIELDS, fewestMoves: puzzleMoves, solution, tipsShown: 0 }
+  },
+  isFinished: ({ task }) => task.phase !== 'open',
+  isAtInterimStop: () => false,
+  isTryingAgain: ({ task }) => task.phase === 'open',
+  goalInPlay: ({ task }) => task.puzzle,
+  openGoal: ({ task }) => (task.phase === 'open' ? task.puzzle : undefined),
+  actionsThatNeedResult: ['toggle-playback', 'tip', 'restart'],
+  enter({ task }) {
+    if (task.phase === 'solved' && task.puzzle.explanation !== null) return EXPLAIN
+    if (task.phase !== 'open' || task.fewestMoves !== null) return turnPageOnEnter()
+    return skipOnEnter(
+      { label: 'skip the puzzle', short: 'skip puzzle' },
+      'Press enter again to skip the puzzle. It will wait for you under "Lessons".',
+    )
+  },
+  onKey(state, key) {
+    const digit = digitOf(key)
+    const offered = screenLettersOf(state.task.lab, currentPageOf(state).offeredKeys)
+    return digit === null || offered.includes(key.id) ? null : onDigitInPuzzle(state, digit)
+  },
+  onRunAction: (state, action) => onPuzzleRunAction(resetSkipWarning(state), action),
+  beforeMove: beforeMoveInPuzzle,
+  onSwitched: (state, knob, switched) => ({ state: onSwitchInPuzzle(state, knob, switched) }),
+  onTick: tickPuzzle,
+  finishComputing: finishTesting,
+  judge: judgePuzzle,
+  lines: (state, room, theme) =>
+    (state.task.puzzle.kind === 'hold' ? holdPuzzleLines : breakPuzzleLines)(state, room, theme),
+  wholePane(state, layout, theme) {
+    const { phase, puzzle } = state.task
+    if (phase !== 'explained' || puzzle.explanation === null) return null
+    return explainedPuzzleLines(state, puzzle.explanation, layout, theme)
+  },
+  prompt({ task, tries }) {
+    if (task.phase === 'explained') return ''
+    if (task.puzzle.kind === 'break') return null
+    return dayResultsOf(task).length + tries.length === 0 ? 'Set the switches, then press' : ''
+  },
+  status(state, { kind }) {
+    const { puzzle, days, phase } = state.task
+    if (puzzle.kind === 'hold' && days.kind !== 'testing') return describeDay(state, kind === 'done')
+    return kind === 'waits' && phase !== 'open' ? 'solved' : null
+  },
+  triesHeadings: ({ task }) => (task.puzzle.kind === 'hold' ? ['result'] : null),
+}

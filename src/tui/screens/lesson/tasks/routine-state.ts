@@ -1,0 +1,29 @@
+import type { TaskOf } from '../../../../course/play/task.ts'
+import type { Situation } from '../../../../engine/lab/run/situation.ts'
+import { openSituationOf, type Trial } from '../../../../engine/lab/tasks/trial.ts'
+import type { PageState } from '../page-state.ts'
+
+export interface RoutineTask extends TaskOf<'routine'> {
+  /** It stays so, even on a later visit. */
+  readonly isReached: boolean
+  /** The index of the case on the stage, once there is a verdict. */
+  readonly shownCase: number
+  /** Whether that case still plays for the first time. A digit was then meant for a choice, and is refused. */
+  readonly isFirstShowing: boolean
+  /** In a dilemma, the indexes of the steps that some routine has kept. */
+  readonly keptSteps: readonly number[]
+  readonly tipsShown: number
+}
+
+export type RoutineState = PageState<RoutineTask>
+
+/** What the learner has to decide now. Null on any other page, and once there is a verdict. */
+export const situationOnPage = ({ task }: PageState): Situation | null =>
+  task.kind === 'routine' && task.trial !== null ? openSituationOf(task.trial) : null
+
+/** A single case is the whole story, so it is not listed. */
+export const casesToWatchOf = ({ results }: Trial): Trial['results'] => (results.length > 1 ? results : [])
+
+/** Why the keys that would show or change the whole run have to wait. Null unless the learner operates a machine. */
+export const whyRunIsHidden = (state: PageState): string | null =>
+  situationOnPage(state) && 'You know only what this machine knows. That key works after the verdict.'

@@ -1,0 +1,131 @@
+import type { NewProgressEvent } from '../../../../course/events/progress-event.ts'
+import type { Progress } from '../../../../course/learner/progress.ts'
+import type { ResolvedTask, TaskOf } from '../../../../course/play/task.ts'
+import type { Knob } from '../../../../engine/lab/definition/lab.ts'
+import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
+import type { StageRun } from '../../../../engine/player/stage-run.ts'
+import type { Line } from '../../../terminal/line.ts'
+import type { Theme } from '../../../terminal/theme.ts'
+import type { KeyAction, PressedKey } from '../../../widgets/keymap.ts'
+import type { NumberedOptions } from '../../../widgets/prose/numbered-options.ts'
+import type { KeyHint } from '../../../widgets/screen/keys.tsx'
+import type { Layout } from '../../../widgets/screen/layout.ts'
+import type { ScreenTransition } from '../../../widgets/screen/transition.ts'
+import type { TaskRoom } from '../checklist.ts'
+import type { PageStage } from '../page-stage.ts'
+import type { PageState } from '../page-state.ts'
+import type { RunStatus } from '../run-status.ts'
+
+export interface TaskTransition<Task extends ResolvedTask> extends ScreenTransition<PageState<Task>> {
+  /** Asks for another page. `to-answer` opens it at once, so that the picture does not blink. */
+  readonly turn?: 'back' | 'forward' | 'to-answer'
+  /** The id of an incident for the app to open. */
+  readonly incident?: string
+}
+
+/** A row under the picture, which its digit chooses. */
+export interface NumberedControl {
+  readonly key: string
+  readonly text: Line
+}
+
+/** What enter does, and its label in the footer. */
+export interface EnterAction<Task extends ResolvedTask> extends Pick<KeyHint, 'label' | 'short'> {
+  /** `turn` means that the page is done. `explain` means that its task is, and that the reason is still to be read. */
+  readonly does: 'turn' | 'explain' | 'skip' | 'go-on'
+  perform(state: PageState<Task>, progress: Progress): TaskTransition<Task>
+}
+
+/**
+ * How a kind of task takes part in a page: its keys, its verdict and its lines. Where an optional method is missing or
+ * returns null, the page does what every page does. A feature that concerns only one kind, such as a workshop's vote,
+ * tests `task.kind` itself.
+ */
+export interface TaskKind<Task extends ResolvedTask> {
+  /** The task, with what the learner has done on earlier visits. */
+  start(task: TaskOf<Task['kind']>, lessonId: string, progress: Progress): Task
+
+  // Where the learner stands.
+
+  /** Whether nothing is left to solve, so that "More" may unfold. */
+  isFinished(state: PageState<Task>): boolean
+  /** Whether the run has stopped on its way to its point, so that enter plays on. */
+  isAtInterimStop?(state: PageState<Task>): boolean
+  /** Whether the page is not done yet, although enter would turn it. */
+  hasMoreToSee?(state: PageState<Task>): boolean
+  /** Whether the task was solved in another run than the one on the screen. */
+  isTryingAgain?(state: PageState<Task>): boolean
+  /** The goal that verdicts and tips are about. */
+  goalInPlay?(state: PageState<Task>): Goal | undefined
+  /** The same, but only while the learner has still to reach it. */
+  openGoal?(state: PageState<Task>): Goal | undefined
+  /** The letter of a move that the page only asks to see, which enter makes before it goes on. */
+  moveToSee?(state: PageState<Task>): string | undefined
+
+  // What happens.
+
+  /** The actions that have to wait while a run is computed, besides those that wait on every page. */
+  readonly actionsThatNeedResult?: readonly KeyAction[]
+  /** What enter does, unless the run is on its way. */
+  enter(state: PageState<Task>): EnterAction<Task>
+  onOpened?(state: PageState<Task>, progress: Progress): TaskTransition<Task>
+  /** Gets every key before the page does. */
+  onKey?(state: PageState<Task>, key: PressedKey, progress: Progress): TaskTransition<Task> | null
+  /** Gets the actions that control the run, and the request for a tip. */
+  onRunAction?(state: PageState<Task>, action: KeyAction): TaskTransition<Task> | null
+  /** Takes the run to where a move is made. By default that is its next stop. */
+  beforeMove?(state: PageState<Task>): TaskTransition<Task>
+  /** `switched` is the run with the switch's new value. */
+  onSwitched?(state: PageState<Task>, knob: Knob, switched: StageRun): TaskTransition<Task>
+  onTick?(state: PageState<Task>, elapsedMs: number, progress: Progress): TaskTransition<Task>
+  /** Finishes at once what `onTick` computes in slices, because a key is about to act on the run. */
+  finishComputing?(state: PageState<Task>): PageState<Task>
+  /** Called whenever the page itself has changed the run. */
+  judge?(state: PageState<Task>, progress: Progress): TaskTransition<Task>
+  /** Outcomes wait for the save, so that the learner never sees one before their answer is recorded. */
+  onSaved?(state: PageState<Task>, events: readonly NewProgressEvent[]): PageState<Task>
+  /** Whether the key has a meaning of its own here. By default those of the page's `keys:` do. */
+  isKeyBound?(state: PageState<Task>, id: string): boolean
+
+  // What is shown.
+
+  /** The task, below the page's text. */
+  lines?(state: PageState<Task>, room: TaskRoom, theme: Theme): readonly Line[]
+  /** Takes the place of the page's title, text and task. */
+  wholePane?(state: PageState<Task>, layout: Layout, theme: Theme): readonly Line[] | null
+  /** What the stage shows, if that is not the page's run. */
+  stage?(state: PageState<Task>, usual: PageStage): PageStage
+  controls?(state: PageState<Task>, theme: Theme): readonly NumberedControl[]
+  headingOfControls?(state: PageState<Task>): string | null
+  /** Takes the place of the verdict. */
+  feedback?(state: PageState<Task>): string | null
+  /** What to press next, before the word "space". An empty text means that there is no prompt. */
+  prompt?(state: PageState<Task>, hasTurnedSwitch: boolean): string | null
+  /** The few words after the time. `usual` is what every page would say. */
+  status?(state: PageState<Task>, usual: RunStatus): string | null
+  /** The headings of the table of tries, which only a task that has this method shows. */
+  triesHeadings?(state: PageState<Task>): readonly string[] | null
+  /** The footer's keys, instead of those for the run and `enter`. */
+  keyHints?(state: PageState<Task>, enter: KeyHint, progress: Progress): readonly KeyHint[] | null
+  /** The numbered options through which the arrows move a cursor. */
+  options?(state: PageState<Task>): NumberedOptions | null
+}
+
+export const turnPageOnEnter = <Task extends ResolvedTask>(): EnterAction<Task> => ({
+  does: 'turn',
+  label: 'next page',
+  perform: state => ({ state, turn: 'forward' }),
+})
+
+/** The first attempt to skip a task only gets the warning. */
+export const warnOrSkip = <Task extends ResolvedTask>(state: PageState<Task>, warning: string): TaskTransition<Task> =>
+  state.hasWarnedAboutSkipping
+    ? { state, turn: 'forward' }
+    : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
+
+export const skipOnEnter = <Task extends ResolvedTask>(
+  hint: Pick<KeyHint, 'label' | 'short'>,
+  warning: string,
+): EnterAction<Task> => ({ ...hint, does: 'skip', perform: state => warnOrSkip(state, warning) })
+
+export const digitOf = ({ id }: PressedKey): number | null => (/^[1-9]$/.test(id) ? Number(id) : null)

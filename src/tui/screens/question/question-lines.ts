@@ -1,0 +1,220 @@
+import type { Progress } from '../../../course/learner/progress.ts'
+import type { GradableQuestion } from '../../../course/play/gradable-question.ts'
+import { optionTexts } from '../../../course/questions/grade.ts'
+import { formatAmount } from '../../../engine/kernel/plural.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
+import type { Panel } from '../../stage/panel.ts'
+import { rowsPanel } from '../../stage/rows-panel.ts'
+import { drawPanelStack, panelStackHeightRange } from '../../stage/stack.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Size } from '../../terminal/size.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { stringWidth } from '../../terminal/width.ts'
+import { wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { editState } from '../../widgets/edit-state.ts'
+import { formatKeyboardKey } from '../../widgets/keymap.ts'
+import { choiceLines, chosenOptionLines } from '../../widgets/prose/choices.ts'
+import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { fitProseColumns, type Layout, stageStartColumn } from '../../widgets/screen/layout.ts'
+import { type AnswerInput, CERTAINTY_KEYS, certaintyKeysOf } from './answer-input.ts'
+import { drawAnsweredQuestion, drawOptionsInPlace, optionMarkOf } from './feedback.ts'
+import { illustrationPanel } from './illustration.ts'
+import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
+import { type AskedQuantity, readNumber } from './read-number.ts'
+
+const INSTRUCTIONS = {
+  single: 'answer',
+  multiple: 'mark all that are right',
+  order: 'put them in order',
+  estimate: 'type a number',
+  line: 'choose a line',
+} as const
+
+export const questionKeyHints = (quiz: QuizState, { calibration }: Progress): readonly KeyHint[] => {
+  const { input, feedback } = quiz
+  if (feedback !== null) return []
+  const question = currentQuizQuestion(quiz)
+  const digits = `1-${input.displayOrder.length}`
+  const answerHint: KeyHint = {
+    key: question.kind === 'estimate' ? '0-9' : digits,
+    label: INSTRUCTIONS[question.kind],
+    isWayOn: true,
+    isAnswer: true,
+    ...(question.kind === 'multiple' && { short: 'mark all right ones' }),
+    ...(question.kind === 'estimate' && { short: 'type' }),
+  }
+  const marks = certaintyKeysOf(input).map(({ key, label, certainty }) => ({
+    key: formatKeyboardKey(key),
+    label: `[${certainty === input.certainty ? 'x' : ' '}] ${label}`,
+  }))
+  const usesMarks = CERTAINTY_KEYS.some(
+    ({ certainty }) => certainty === input.certainty || calibration[certainty].asked > 0,
+  )
+  return usesMarks ? [answerHint, ...marks] : [answerHint]
+}
+
+export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
+  format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done', priority: 9 }] : []
+
+const codeOf = (question: GradableQuestion): readonly string[] =>
+  'code' in question && question.code ? question.code.trimEnd().split('\n') : []
+
+const needsStage = (question: GradableQuestion): boolean =>
+  question.illustration !== undefined || codeOf(question).length > 0
+
+/** Long lines are hard to read. The number is a rough choice. */
+const MAX_QUESTION_COLUMNS = 100
+const BOTH_MARGINS_COLUMNS = 2
+
+export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
+  layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
+    ? Math.min(MAX_QUESTION_COLUMNS, stageStartColumn(layout) + layout.stageColumns - BOTH_MARGINS_COLUMNS)
+    : layout.proseColumns
+
+/** Spaces group the digits, because a comma would raise the very doubt that the reading is there to settle. */
+const formatReading = (value: number): string =>
+  `${value}`.replace(/^-?\d{5,}/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ' '))
+
+export const numberFieldLines = (
+  { typed, phase, problem }: Pick<AnswerInput, 'typed' | 'phase' | 'problem'>,
+  asked: AskedQuantity,
+  columns: number,
+): readonly Line[] => {
+  const unit = sanitizeLine(asked.unit)
+  const reading = readNumber(typed, asked)
+  const field: Line = [
+    { text: `${typed}${phase === 'answer' ? '_' : ''}`, style: 'accent' },
+    {
+      text: /^[\d\s.,-]*$/.test(typed) ? ` ${formatAmount(typed, unit).slice(typed.length).trim()}` : '',
+      style: 'dim',
+    },
+  ]
+  const remarks = [
+    ...('value' in reading ? [line(`Read as ${formatAmount(formatReading(reading.value), unit)}`, 'dim')] : []),
+    ...(problem === undefined ? [] : [line(sanitizeLine(problem), 'unknown')]),
+  ]
+  return [field, ...remarks].flatMap(text => wrapToWidth(text, columns))
+}
+
+const answerLines = (quiz: QuizState, columns: number, compact: boolean, theme: Theme): readonly Line[] => {
+  const question = currentQuizQuestion(quiz)
+  const { input } = quiz
+  if (question.kind === 'line') return []
+  if (question.kind === 'estimate') return numberFieldLines(input, question, columns)
+  const texts = optionTexts(question).map(sanitizeLine)
+  const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
+  const picked = chosenOptionLines(textsOf(input.picked), columns, theme)
+  if (input.format === 'order' && input.phase !== 'answer') return picked
+  const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
+  const choices = { options: textsOf(input.displayOrder), compact }
+  return input.format === 'order'
+    ? joinWithBlankRows([picked, choiceLines({ ...choices, omitted: chosen }, columns)])
+    : choiceLines({ ...choices, chosen, multiSelect: input.format === 'multiple', awaitsMarks: true }, columns)
+}
+
+/** An option, or a line of code that can be chosen, has its digit and its mark before it. */
+const MARK_COLUMNS = 4
+
+const drawOpenQuestion = (quiz: QuizState, columns: number, isCompact: boolean, theme: Theme): readonly Line[] =>
+  joinWithBlankRows([
+    wrapToWidth(line(sanitizeLine(currentQuizQuestion(quiz).stem), 'strong'), columns),
+    answerLines(quiz, columns, isCompact, theme),
+  ])
+
+/** The most that the explanations can take: those of the right options, and of all that can be chosen in error. */
+const countReasonRows = (question: GradableQuestion, columns: number): number => {
+  if (question.kind !== 'single' && question.kind !== 'multiple') return 0
+  const rowsOf = (text: string): number => 1 + wrapToWidth(line(text), columns - MARK_COLUMNS).length
+  const wrong = question.options.flatMap(({ right, why }) => (right ? [] : rowsOf(`Not quite. ${why}`)))
+  const right = question.options.flatMap(({ right, why }) => (right ? rowsOf(why) : []))
+  const remark = question.assumed === undefined ? 0 : rowsOf(question.assumed)
+  return sum([...right, ...(question.kind === 'single' ? [Math.max(0, ...wrong)] : wrong), remark])
+}
+
+const withNothingPicked = (quiz: QuizState): QuizState =>
+  editState(quiz, ({ input }) => {
+    input.picked = []
+  })
+
+/** Options have blank rows between them only if they can keep them once the question is answered. */
+const isListCompact = (quiz: QuizState, { proseColumns, rows, isLow }: Layout, theme: Theme): boolean => {
+  const question = currentQuizQuestion(quiz)
+  if (isLow || question.isCompact) return true
+  if (theme.screenReader) return false
+  const open = withNothingPicked(quiz)
+  return drawOpenQuestion(open, proseColumns, false, theme).length + countReasonRows(question, proseColumns) > rows
+}
+
+/**
+ * A question and its options, which stay where they are when it is answered if there is room for the explanations
+ * below them. A "choose a line" question has its options in its code, so only the explanations appear here.
+ *
+ * @param rowsAfter What the caller adds below an answered question.
+ */
+export const questionLines = (
+  quiz: QuizState,
+  layout: Layout,
+  theme: Theme,
+  explainsElsewhere = false,
+  rowsAfter = 0,
+): readonly Line[] => {
+  const { kind } = currentQuizQuestion(quiz)
+  const isCompact = isListCompact(quiz, layout, theme)
+  if (quiz.feedback === null) return drawOpenQuestion(quiz, wrapWidthOf(layout.proseColumns, theme), isCompact, theme)
+  const room = { columns: layout.proseColumns, rows: layout.rows - rowsAfter }
+  // A screen reader has no places to keep, and is best told each explanation right after its option.
+  const keepsPlaces = (kind === 'single' || kind === 'multiple') && !theme.screenReader
+  const inPlace = keepsPlaces
+    ? drawOptionsInPlace(quiz, { isCompact, explains: !explainsElsewhere }, room.columns, theme)
+    : []
+  const parts = kind === 'line' ? 'explanations' : explainsElsewhere ? 'options' : 'both'
+  return inPlace.find(({ length }) => length <= room.rows) ?? drawAnsweredQuestion(quiz, parts, room, theme)
+}
+
+/** The width of a question's words in a panel, with a row to spare for a heading. An answer does not change it. */
+export const questionProseColumnsOf = (quiz: QuizState, { size, theme }: ScreenContext): number => {
+  const question = currentQuizQuestion(quiz)
+  const open = { ...withNothingPicked(quiz), feedback: null }
+  const codeColumns =
+    Math.max(0, ...codeOf(question).map(text => stringWidth(text))) + (question.kind === 'line' ? MARK_COLUMNS : 0)
+  return fitProseColumns(size, layout =>
+    layout.stageColumns < codeColumns
+      ? Number.POSITIVE_INFINITY
+      : 1 + questionLines(open, layout, theme).length - layout.rows,
+  )
+}
+
+const drawCodeChoices = (
+  quiz: QuizState,
+  question: Extract<GradableQuestion, { kind: 'line' }>,
+  theme: Theme,
+): readonly Line[] => {
+  const choosable = new Map(question.options.map((option, index) => [option.line, index]))
+  const code = question.code.replace(/\n$/, '').split('\n')
+  return code.map((text, index): Line => {
+    const option = choosable.get(index + 1)
+    const isPicked = option !== undefined && quiz.input.picked.includes(option)
+    const graded = option === undefined ? undefined : quiz.feedback?.grade.options[option]
+    const digit = option === undefined ? '  ' : `${quiz.input.displayOrder.indexOf(option) + 1} `
+    return [
+      { text: digit, style: 'key' },
+      graded === undefined ? { text: '  ' } : optionMarkOf(graded, quiz, theme),
+      { text: sanitizeLine(text), style: isPicked ? 'strong' : option === undefined ? 'dim' : 'plain' },
+    ]
+  })
+}
+
+const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 ? [] : [rowsPanel(rows)])
+
+/** The code or the illustration that a question asks about. It is whole, even if that takes more than `rows`. */
+export const drawQuestionSubject = (quiz: QuizState, { columns, rows }: Size, theme: Theme): readonly Line[] => {
+  const question = currentQuizQuestion(quiz)
+  if (question.kind === 'line') return drawCodeChoices(quiz, question, theme)
+  const shown = (quiz.feedback && question.solvedIllustration) ?? question.illustration
+  const illustration = shown === undefined ? [] : [illustrationPanel(shown, columns)]
+  const panels = [...illustration, ...panelOf(codeOf(question).map(text => line(sanitizeLine(text))))]
+  return drawPanelStack(panels, columns, Math.max(rows, panelStackHeightRange(panels, columns).min), theme)
+}

@@ -1,0 +1,111 @@
+import { askedQuestionIds, type CourseIndex, traitsOf } from '../../../course/catalogue/course.ts'
+import { fallaciesOf } from '../../../course/catalogue/fallacies.ts'
+import { answersTo } from '../../../course/learner/answer-history.ts'
+import type { Progress } from '../../../course/learner/progress.ts'
+import { latestQuizScore } from '../../../course/quiz/latest-quiz.ts'
+import { codeReviewOf, type QuizTopic } from '../../../course/quiz/quiz-topic.ts'
+import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import { type Line, line, lineWidth } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { Size } from '../../terminal/size.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { digitsUpTo, type NumberedOptions } from '../../widgets/prose/numbered-options.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { drawFallacyTable, headingCells, quoteFallacy } from './fallacy-table.ts'
+import { startOrResumeTopicQuiz, type TopicQuizState } from './topic-quiz.ts'
+
+/** The code review and, if the track has other questions, a round of those. Each stands where the learner left it. */
+export const roundsOnOffer = memoizeLast(
+  (topic: QuizTopic, course: CourseIndex, progress: Progress): readonly TopicQuizState[] =>
+    [codeReviewOf(topic.fallacyTrack!)!, topic]
+      .map(one => startOrResumeTopicQuiz(one, course, progress))
+      .filter(({ currentRef }) => currentRef !== null),
+)
+
+/** The round that was left unfinished last. Otherwise it is the code review, until that has been taken. */
+const preselectedDigitOf = (topic: QuizTopic, { course, progress }: ScreenContext): number => {
+  const rounds = roundsOnOffer(topic, course, progress)
+  const unfinishedIds = rounds.map(({ id, questionIndex }) => (questionIndex > 0 ? id : null))
+  const last = answersTo(topic.handWrittenSets, progress, ({ quiz = '' }) => unfinishedIds.includes(quiz)).at(-1)
+  if (last !== undefined) return unfinishedIds.indexOf(last.quiz!) + 1
+  return latestQuizScore(rounds[0]!.topic, progress) === undefined ? 1 : rounds.length
+}
+
+export const openingOptionsOf = (topic: QuizTopic, context: ScreenContext): NumberedOptions & { current: number } => ({
+  id: 'opening',
+  digits: digitsUpTo(roundsOnOffer(topic, context.course, context.progress).length),
+  current: preselectedDigitOf(topic, context),
+})
+
+export const describeCases = ({ topic, questionRefs }: TopicQuizState): string => {
+  const hasRuns = topic.handWrittenSets.some(set =>
+    askedQuestionIds(set).some(id => traitsOf(set, id)?.kind === 'case'),
+  )
+  return `${formatCount(questionRefs.length, 'harder question')}${hasRuns ? ', some with numbers and a run to watch' : ''}.`
+}
+
+const describeStanding = (
+  { topic, questionIndex, questionRefs }: TopicQuizState,
+  progress: Progress,
+): string | null => {
+  if (questionIndex > 0) return `Continue with number ${questionIndex + 1} of ${questionRefs.length}.`
+  const score = latestQuizScore(topic, progress)
+  return score ? `Last time: ${score.right} of ${score.asked} right.` : null
+}
+
+const NAME_COLUMNS = 'Code review  '.length
+
+const drawRound = (round: TopicQuizState, digit: number, isLit: boolean, context: ScreenContext, size: Size) => {
+  const { theme, progress } = context
+  const [name, about] = round.topic.snippetsByFallacy
+    ? ['Code review', round.topic.about]
+    : ['Cases', describeCases(round)]
+  const prefix: Line = [
+    ...line(isLit ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+    ...line(`${digit} `, 'key'),
+    ...line(theme.screenReader ? `${name}: ` : name.padEnd(NAME_COLUMNS), isLit ? 'strong' : 'plain'),
+  ]
+  const standing = describeStanding(round, progress)
+  const draw = (text: string): LineBlock => wrapAfterPrefix(prefix, line(text), wrapWidthOf(size.columns, theme))
+  const whole = standing === null ? [] : [...line(' '.repeat(lineWidth(prefix))), ...line(standing, 'dim')]
+  return { whole: [...draw(about), ...(whole.length > 0 ? [whole] : [])], brief: draw(standing ?? about) }
+}
+
+const INTRODUCTION =
+  'A fallacy is a false belief that feels true. These hold on your laptop, so code that relies on them passes its tests, and then fails in production.'
+
+/** The fallacies, and the rounds to choose from. */
+export const drawOpening = (topic: QuizTopic, context: ScreenContext, size: Size): LineBlock => {
+  const { course, progress, theme } = context
+  const fallacies = fallaciesOf(topic.fallacyTrack!)
+  const table = theme.screenReader
+    ? fallacies.map(one =>
+        line(`Fallacy ${one.fallacy}: ${quoteFallacy(one)}.${one.fact ? ` In fact: ${sanitizeLine(one.fact)}` : ''}`),
+      )
+    : drawFallacyTable(
+        [
+          headingCells('The false belief', 'In fact'),
+          ...fallacies.map(one => [line(quoteFallacy(one), 'strong'), line(sanitizeLine(one.fact ?? ''))]),
+        ],
+        size.columns - 4,
+        theme,
+      ).map(row => [...line('    '), ...row])
+  const lit = context.optionCursor ?? preselectedDigitOf(topic, context)
+  const rounds = roundsOnOffer(topic, course, progress).map((round, index) =>
+    drawRound(round, index + 1, index + 1 === lit, context, size),
+  )
+  const brief = rounds.flatMap(round => round.brief)
+  const introduction = wrapToWidth(INTRODUCTION, wrapWidthOf(size.columns, theme))
+  const forms = [
+    joinWithBlankRows([
+      introduction,
+      table,
+      [line('Choose a round', 'strong'), ...rounds.flatMap(({ whole }) => whole)],
+    ]),
+    joinWithBlankRows([introduction, table, brief]),
+    joinWithBlankRows([table, brief]),
+  ]
+  return forms.find(({ length }) => theme.screenReader || length <= size.rows) ?? [...table, ...brief]
+}

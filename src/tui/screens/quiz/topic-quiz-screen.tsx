@@ -1,0 +1,280 @@
+import type { ReactNode } from 'react'
+import { allChapters, fallacyOfLesson } from '../../../course/catalogue/course.ts'
+import { lessonProgress } from '../../../course/learner/progress.ts'
+import { QUESTIONS_PER_ROUND } from '../../../course/quiz/quiz-topic.ts'
+import { needsItsLesson } from '../../../course/quiz/round.ts'
+import { RETRY_QUIZ_ID, whereAnswerIsExplained, whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
+import { CASES_TOPIC } from '../../../course/workshop/stand-in-cases.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { Lines } from '../../widgets/prose/lines.tsx'
+import { withOptionCursor } from '../../widgets/prose/numbered-options.ts'
+import { StyledText } from '../../widgets/prose/styled-text.tsx'
+import type { PracticeScreenProps, ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { isPanel, type Layout, layoutOf } from '../../widgets/screen/layout.ts'
+import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
+import { paneLayoutOf, Screen } from '../../widgets/screen/screen.tsx'
+import { layOutPageStage } from '../lesson/page-stage.ts'
+import { drawAnsweredQuestion, verdictOf } from '../question/feedback.ts'
+import { QUIZ_RETRY_KEY } from '../question/question-keys.ts'
+import { keyHintsForSubmitting, questionKeyHints, questionLines } from '../question/question-lines.ts'
+import { questionViewOf } from '../question/question-view.ts'
+import { currentQuizQuestion, type QuizState } from '../question/quiz-state.ts'
+import { FallacyScreen, pagedTextOfFallacyView } from './fallacy-screen.tsx'
+import { paginateMissedQuestions } from './missed-questions.ts'
+import { type PredictionRun, predictionStageOf } from './prediction-run.ts'
+import { nextQuestionsOfReview } from './quiz-keys.ts'
+import { repairCaption, repairLines } from './repair-lines.ts'
+import { ReviewAfterQuiz } from './review-after-quiz.tsx'
+import { snippetTextOf } from './snippet-text.ts'
+import {
+  canStartQuizRound,
+  firstTryResults,
+  mistakesOf,
+  nextQuestionIndexOf,
+  QUIZ_ROUND_KEY,
+  type TopicQuizState,
+} from './topic-quiz.ts'
+import { drawTopicQuizResult } from './topic-result.ts'
+import { enterActionAfterAnswer, showsWordsBesideRun, watchedRepairOf } from './watch-case.ts'
+
+const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): string => {
+  const isOnResultScreen = currentRef === null
+  if (isOnResultScreen) return topic.title
+  if (topic.fallacyTrack && topic.snippetsByFallacy) return topic.fallacyTrack.title
+  if (resultsBeforeRetry !== undefined) return 'Your mistakes again'
+  const isAboutSingleLesson = topic.handWrittenSets.length === 1
+  // A lesson's title often gives away the answers.
+  return isAboutSingleLesson ? 'Quiz' : topic.title
+}
+
+const describeTeachingLesson = (
+  { topic, currentRef, currentQuestionState: quiz }: TopicQuizState,
+  { course }: ScreenContext,
+): string | null => {
+  if (currentRef === null || !quiz?.feedback) return null
+  const { id, title, page } = whereQuestionIsTaught(course, currentRef)
+  const fallacy = fallacyOfLesson(course, page?.lesson) ?? course.standInCases?.find(({ lesson }) => lesson === id)
+  if (fallacy !== undefined) return `Fallacy ${fallacy.fallacy}: "${sanitizeLine(fallacy.title)}"`
+  const stop = topic.route?.stops.find(({ lesson }) => lesson === page?.lesson)
+  if (stop !== undefined) return `From "${sanitizeLine(stop.title)}"`
+  // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
+  const source = page ? { lesson: id, lessonTitle: title } : whereAnswerIsExplained(course, currentRef)
+  if (!source) return null
+  const kind = allChapters(course).some(chapter => chapter.id === source.lesson) ? 'chapter' : 'lesson'
+  return `From the ${kind} "${sanitizeLine(source.lessonTitle)}"`
+}
+
+const describeOrigin = (state: TopicQuizState, context: ScreenContext): string | null => {
+  const { currentQuestionState: quiz } = state
+  const assumed = quiz?.feedback ? currentQuizQuestion(quiz).assumed : undefined
+  const separator = isPanel(layoutOf(context.size)) ? '. ' : '\n'
+  return (
+    [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join(separator) || null
+  )
+}
+
+/** Only in a quiz on a track or the whole course. It does not name the lesson, whose title may give the answer away. */
+const isFromUnopenedLesson = ({ topic, currentRef }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
+  if (currentRef?.kind !== 'hand-written' || topic.hasRounds === undefined || !needsItsLesson(course, currentRef))
+    return false
+  const { page } = whereQuestionIsTaught(course, currentRef)
+  return page !== undefined && lessonProgress(progress, page.lesson).status === 'new'
+}
+
+/** A workshop's case is headed by the name that its plan gives it. */
+const describePosition = (state: TopicQuizState, context: ScreenContext): string => {
+  const { id, currentRef, questionIndex, questionRefs } = state
+  const caseId = id === CASES_TOPIC.id && currentRef?.kind === 'hand-written' ? currentRef.questionId : undefined
+  const standIn = context.course.standInCases?.find(({ questionId }) => questionId === caseId)
+  if (standIn !== undefined) return `case f${standIn.fallacy}`
+  const mark = isFromUnopenedLesson(state, context) ? 'unopened lesson, ' : ''
+  const review = state.resultsBeforeRetry ? 'second try' : 'code review'
+  return `${mark}${state.topic.snippetsByFallacy ? review : 'question'} ${questionIndex + 1}${questionRefs.length > 0 ? ` of ${questionRefs.length}` : ''}`
+}
+
+const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly KeyHint[] => {
+  const { pages, current } = paginateMissedQuestions(state, context)
+  const last = (pages[current] ?? []).findLastIndex(({ page }) => page !== undefined) + 1
+  return [
+    ...((pages[current]?.length ?? 0) > 1 ? [{ key: '↑ ↓', label: 'choose', priority: -2 }] : []),
+    ...(last === 0
+      ? []
+      : [{ key: last === 1 ? '1' : `1-${last}`, label: 'read the page', short: 'read', priority: -1 }]),
+    ...(pages.length > 1 ? [{ key: '← →', label: 'more' }] : []),
+    ...(mistakesOf(state).length > 0
+      ? [{ key: QUIZ_RETRY_KEY, label: 'try the mistakes again', short: 'try again' }]
+      : []),
+  ]
+}
+
+const hasPageAtCursor = (state: TopicQuizState, context: ScreenContext): boolean => {
+  if (state.currentRef !== null || !context.optionCursor) return false
+  const { pages, current } = paginateMissedQuestions(state, context)
+  return pages[current]?.[context.optionCursor - 1]?.page !== undefined
+}
+
+const ENTER_LABELS = {
+  'skip-ahead': 'skip ahead',
+  'watch-right-repair': 'watch what works',
+  explain: 'explain the answer',
+} as const
+
+const enterLabelAfterAnswer = (state: TopicQuizState, context: ScreenContext): string => {
+  const action = enterActionAfterAnswer(state, context)
+  if (action !== 'move-on') return ENTER_LABELS[action]
+  return nextQuestionIndexOf(state) === state.questionRefs.length ? 'your score' : 'next question'
+}
+
+const commonKeyHintsOf = (
+  state: TopicQuizState,
+  context: ScreenContext,
+  nextOnRoute: string | null,
+): readonly KeyHint[] => {
+  const { optionCursor } = context
+  const { currentQuestionState: quiz, currentRef } = state
+  const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
+  const leave = [
+    ...(hasPageAtCursor(state, context) ? [{ key: 'enter', label: 'read the page' }] : []),
+    optionCursor || nextOnRoute === null
+      ? { key: optionCursor ? 'esc' : 'enter', label: 'leave the quiz' }
+      : { key: 'enter', label: `next: ${nextOnRoute}`, short: 'next' },
+  ]
+  const due = nextQuestionsOfReview(state, context).length
+  const review = due === 0 ? [] : [{ key: QUIZ_ROUND_KEY, label: `review ${due} more` }]
+  if (currentRef === null) return [...round, ...review, ...leave]
+  const stop = { key: 'esc', label: 'stop for now' }
+  if (quiz === null) return [stop]
+  return quiz.feedback === null
+    ? [...keyHintsForSubmitting(quiz), ...round, stop]
+    : [{ key: 'enter', label: enterLabelAfterAnswer(state, context) }, stop]
+}
+
+const roundLabel = (state: TopicQuizState): string => {
+  if (state.id === state.topic.id) return `just ${QUESTIONS_PER_ROUND} questions`
+  return firstTryResults(state).length < QUESTIONS_PER_ROUND
+    ? 'continue the quiz'
+    : `${QUESTIONS_PER_ROUND} more questions`
+}
+
+/** The options get their marks only when the run has shown which is right. */
+const wordsBesideRun = (
+  state: TopicQuizState,
+  quiz: QuizState,
+  { hasSeenEnd }: PredictionRun,
+  layout: Layout,
+  { theme }: ScreenContext,
+): readonly Line[] => {
+  const room = { columns: layout.proseColumns, rows: layout.rows }
+  const repair = watchedRepairOf(state)
+  if (repair !== undefined) return repairLines(currentQuizQuestion(quiz).stem, repair, hasSeenEnd, room, theme)
+  if (state.caseRuns !== undefined && hasSeenEnd) return drawAnsweredQuestion(quiz, 'both', room, theme)
+  return questionLines(hasSeenEnd ? quiz : { ...quiz, feedback: null }, layout, theme, true)
+}
+
+const asideOf = (state: TopicQuizState, context: ScreenContext): string | null => {
+  const { predictionRun: shown, caseRuns } = state
+  const repair = watchedRepairOf(state)
+  if (shown && repair && !showsWordsBesideRun(context)) return repairCaption(repair, shown.hasSeenEnd)
+  return shown && !(caseRuns && shown.hasSeenEnd) ? shown.knobSummary : describeOrigin(state, context)
+}
+
+const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext): PagedView => {
+  const { predictionRun: shown, questionIndex } = state
+  const layout = paneLayoutOf({ context, aside: asideOf(state, context), notice: null })
+  const { rows } = layout
+  if (shown === undefined) return questionViewOf(quiz, layout, context)
+  const { height, draw } = layOutPageStage(predictionStageOf(shown), layout, context.theme)
+  const id = `${questionIndex} ${shown.prediction.id}`
+  // Enter leads to the whole explanation next, so there is no need to page through a part of it.
+  const isPreliminary = ['skip-ahead', 'explain'].includes(enterActionAfterAnswer(state, context))
+  const text: PagedText = {
+    id: `${id} ${shown.hasSeenEnd}`,
+    lines: wordsBesideRun(state, quiz, shown, layout, context),
+    rows,
+    isHidden: !layout.isSideBySide && context.focus === 'stage',
+    stage: { id, height, rows, mustBeRead: shown.hasSeenEnd && isPanel(layout) },
+    ...((isPreliminary || !showsWordsBesideRun(context)) && { use: 'commentary' }),
+    ...(quiz.feedback === null && { use: 'question' }),
+  }
+  return { text, columns: layout.proseColumns, drawStage: draw }
+}
+
+const resultTextOf = (state: TopicQuizState, context: ScreenContext): PagedText => ({
+  id: `result ${state.resultPageIndex}`,
+  lines: drawTopicQuizResult(state, context),
+  rows: layoutOf(context.size).rows,
+})
+
+export const pagedTextOfQuiz = (state: TopicQuizState, context: ScreenContext): PagedText | null => {
+  const { currentQuestionState: quiz, currentRef } = state
+  if (currentRef === null)
+    return state.fallacyView ? pagedTextOfFallacyView(state, context) : resultTextOf(state, context)
+  return quiz && (snippetTextOf(currentRef, quiz, context) ?? viewOf(state, quiz, context).text)
+}
+
+export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenProps<TopicQuizState>): ReactNode => {
+  const { currentQuestionState: quiz, currentRef, predictionRun } = state
+  const isOnResultScreen = currentRef === null
+  if (isOnResultScreen && state.fallacyView)
+    return <FallacyScreen context={context} state={state} nextOnRoute={nextOnRoute} />
+  const isQuestionLoading = quiz === null
+  const position = describePosition(state, context)
+  const common = {
+    context,
+    title: titleOf(state),
+    indicator: isOnResultScreen ? (
+      <ReviewAfterQuiz context={context} state={state} />
+    ) : (
+      <StyledText style="dim">{position}</StyledText>
+    ),
+    commonKeyHints: commonKeyHintsOf(state, context, nextOnRoute),
+  }
+  const result = isOnResultScreen ? resultTextOf(state, context) : null
+  if (result !== null)
+    return (
+      <Screen
+        {...common}
+        notice={context.notice ?? (state.id === RETRY_QUIZ_ID ? 'Trying again does not change your review.' : null)}
+        fullWidthLines={withOptionCursor(wordsInView(result, context), context)}
+        readsOn={readsOn(result, context)}
+        keys={resultKeyHints(state, context)}
+      />
+    )
+  if (isQuestionLoading)
+    return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
+  const snippet = currentRef && snippetTextOf(currentRef, quiz, context)
+  if (snippet)
+    return (
+      <Screen
+        {...common}
+        fullWidthLines={withOptionCursor(wordsInView(snippet, context), context)}
+        readsOn={readsOn(snippet, context)}
+        keys={questionKeyHints(quiz, context.progress)}
+      />
+    )
+  const { text, columns, drawStage } = viewOf(state, quiz, context)
+  const stage = drawStage?.(stageTopOf(text, context)) ?? []
+  const replay = state.caseRuns ? [{ key: 'space', label: 'watch again' }] : []
+  const otherRepairs = watchedRepairOf(state) ? [{ key: '← →', label: 'other choices' }] : []
+  const wholeQuestion = state.caseRuns ? [{ key: 'backspace', label: 'the whole question', short: 'question' }] : []
+  const runKeys = predictionRun ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion] : replay
+  const verdict =
+    predictionRun?.hasSeenEnd && !showsWordsBesideRun(context) && !watchedRepairOf(state)
+      ? verdictOf(quiz, context.theme)
+      : null
+  return (
+    <Screen
+      {...common}
+      {...(quiz.feedback && verdict && { indicator: <Lines lines={[[verdict, ...line(`  ${position}`, 'dim')]]} /> })}
+      prose={<Lines lines={withOptionCursor(wordsInView(text, context), context)} />}
+      proseColumns={columns}
+      aside={context.notice === null ? asideOf(state, context) : null}
+      stage={predictionRun ? stage : withOptionCursor(stage, context)}
+      screenReaderGetsFullStage
+      readsOn={readsOn(text, context)}
+      keys={quiz.feedback ? runKeys : questionKeyHints(quiz, context.progress)}
+    />
+  )
+}

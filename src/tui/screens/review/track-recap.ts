@@ -1,0 +1,58 @@
+import type { LessonSummary, Track } from '../../../course/catalogue/course.ts'
+import { lessonProgress } from '../../../course/learner/progress.ts'
+import type { FirstAttemptMistake } from '../../../course/review/first-mistakes.ts'
+import { questionHistories } from '../../../course/review/question-history.ts'
+import type { PressedKey } from '../../widgets/keymap.ts'
+import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { effectToContinueLesson } from '../../widgets/screen/continue-lesson.ts'
+import type { DescribedMenuEntries } from '../../widgets/screen/menu.tsx'
+import { menuValueOf } from '../../widgets/screen/menu-value.ts'
+import type { ScreenTransition } from '../../widgets/screen/transition.ts'
+
+/** The screen after a track, which goes over the questions that the learner got wrong at the first attempt. */
+export interface TrackRecapState {
+  readonly track: Track
+  readonly mistakes: readonly FirstAttemptMistake[]
+  readonly mistakeIndex: number
+  /** The lesson that enter opens, if any. */
+  readonly next: LessonSummary | null
+}
+
+export const TRACK_RECAP_TITLE = 'Looking back'
+
+const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
+  questionHistories(lessons, progress).length > 0
+
+/** A recap follows a track's final lesson, even if earlier ones are unfinished, and any lesson that completes it. */
+export const findTrackToRecap = (context: ScreenContext, lesson: string): Track | undefined =>
+  context.course.tracks.find(track => {
+    const ids = track.lessons.map(({ id }) => id)
+    const isDone = (id: string): boolean => id === lesson || lessonProgress(context.progress, id).status === 'finished'
+    return ids.includes(lesson) && (ids.at(-1) === lesson || ids.every(isDone)) && hasAnswers(context, track)
+  })
+
+export const homeEntriesForTrackRecap = (context: ScreenContext, track: Track): DescribedMenuEntries =>
+  hasAnswers(context, track)
+    ? [
+        {
+          value: menuValueOf('track-recap', track.id),
+          label: `  ${TRACK_RECAP_TITLE}`,
+          about: 'What you first got wrong in these lessons, and what is true.',
+        },
+      ]
+    : []
+
+export const onTrackRecapKey = (
+  state: TrackRecapState,
+  { id, action }: PressedKey,
+  context: ScreenContext,
+): ScreenTransition<TrackRecapState> => {
+  const { next, mistakes } = state
+  if (action === 'next')
+    return { state, leaves: 'back', effects: next ? [effectToContinueLesson(context, next.id)] : [] }
+  const mistakeIndex =
+    cursorAfterKey(withViKeys(id), state.mistakeIndex, mistakes.length) ??
+    state.mistakeIndex + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
+  return { state: mistakeIndex in mistakes ? { ...state, mistakeIndex } : state }
+}

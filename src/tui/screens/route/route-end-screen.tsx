@@ -1,0 +1,102 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { isStory, type Route } from '../../../course/route/route.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { stringWidth } from '../../terminal/width.ts'
+import { MAX_PROSE_COLUMNS, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import { Lines } from '../../widgets/prose/lines.tsx'
+import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
+import { bodyColumnsOf, isPanel, layoutOf, PANE_GAP_COLUMNS } from '../../widgets/screen/layout.ts'
+import {
+  type DescribedMenuEntries,
+  heightOfMenu,
+  Menu,
+  type MenuCursor,
+  type MenuMessage,
+} from '../../widgets/screen/menu.tsx'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import { NextReview } from '../review/next-review.tsx'
+import { routeSummaryBlocks } from './route-summary.ts'
+
+interface RouteEndProps extends ScreenComponentProps<MenuCursor> {
+  readonly route: Route
+  readonly entries: DescribedMenuEntries
+  readonly send: (message: MenuMessage) => void
+}
+
+const MIN_MENU_COLUMNS = 33
+const MIN_SIDE_COLUMNS = 26
+const MIN_MENU_ROWS = 4
+/** With the blank row above it. */
+const MENU_HEADING_ROWS = 2
+
+/** The summary, the menu, and a description of the highlighted entry. Two of them share a row where there is room. */
+export const RouteEndScreen = ({ context, state, route, entries: offered, send }: RouteEndProps): ReactNode => {
+  const { size, theme } = context
+  const layout = layoutOf(size)
+  const columns = bodyColumnsOf(size)
+  const widest = Math.max(...offered.map(({ label, suffix = '' }) => stringWidth(`  ${label} ${suffix}`)))
+  const entries = widest <= columns ? offered : offered.map(({ suffix: _suffix, ...entry }) => entry)
+  const menuColumns = Math.min(columns, Math.max(MIN_MENU_COLUMNS, widest))
+  const sideColumns = columns - menuColumns - PANE_GAP_COLUMNS
+  const hasSide = !theme.screenReader && layout.isSideBySide && sideColumns >= MIN_SIDE_COLUMNS
+  const besideMenu = !hasSide ? 'nothing' : isPanel(layout) ? 'summary' : 'about'
+  const summaryColumns = besideMenu === 'summary' ? sideColumns : columns
+  const aboutColumns = besideMenu === 'about' ? Math.min(MAX_PROSE_COLUMNS, sideColumns) : columns
+  const describe = ({ label, about }: DescribedMenuEntries[number]): readonly Line[] => [
+    ...(theme.screenReader ? [line(`${theme.glyph.pointer} ${label}`)] : []),
+    ...wrapToWidth(line(about), wrapWidthOf(aboutColumns, theme)),
+  ]
+  const about = <Lines lines={describe(entries.find(({ value }) => value === state.highlighted) ?? entries[0]!)} />
+  // With the blank row above it.
+  const aboutRows = besideMenu === 'about' ? 0 : 1 + Math.max(...entries.map(entry => describe(entry).length))
+  const minMenuRows = isStory(route) ? entries.length : MIN_MENU_ROWS
+  const rowsBelow = aboutRows + (besideMenu === 'summary' ? 0 : MENU_HEADING_ROWS + minMenuRows)
+  const blocks = routeSummaryBlocks(route, context, {
+    columns: summaryColumns,
+    rows: theme.screenReader
+      ? Number.POSITIVE_INFINITY
+      : layout.rows - rowsBelow - Number(!layout.isLow && !isStory(route)),
+  })
+  const summary = layout.isLow ? blocks.flat() : joinWithBlankRows(blocks)
+  const rowsAbove = besideMenu === 'summary' ? 1 : summary.length + MENU_HEADING_ROWS
+  const menuRows = theme.screenReader ? heightOfMenu(entries) : Math.max(1, layout.rows - aboutRows - rowsAbove)
+  const hiddenEntries = entries.length - menuRows
+  // Without a spare row the menu drops its own heading, and the other ways on would pass for open questions.
+  const isSplit = route.next.some(({ ask }) => ask) && hiddenEntries < 0
+  return (
+    <Screen
+      context={context}
+      title={sanitizeLine(route.title)}
+      indicator={<NextReview context={context} />}
+      proseColumns={columns}
+      prose={
+        <Box flexDirection="column" rowGap={1}>
+          <Box flexDirection={besideMenu === 'summary' ? 'row' : 'column'} columnGap={PANE_GAP_COLUMNS} rowGap={1}>
+            <Box flexDirection="column" flexShrink={0} width={summaryColumns}>
+              <Lines lines={summary} />
+            </Box>
+            <Box flexDirection="column">
+              <Lines lines={[line(isSplit ? 'What the story leaves open' : 'Where to go next', 'title')]} />
+              <Box columnGap={PANE_GAP_COLUMNS}>
+                <Box width={menuColumns} flexShrink={0}>
+                  <Menu entries={entries} cursor={state} rows={menuRows} send={send} />
+                </Box>
+                {besideMenu === 'about' ? about : null}
+              </Box>
+            </Box>
+          </Box>
+          {besideMenu === 'about' ? null : about}
+        </Box>
+      }
+      commonKeyHints={[
+        { key: 'enter', label: 'open' },
+        { key: '↑ ↓', label: hiddenEntries > 0 ? `choose (${hiddenEntries} more)` : 'choose' },
+        { key: 'esc', label: 'home' },
+        { key: 'q', label: 'quit' },
+      ]}
+    />
+  )
+}

@@ -1,0 +1,66 @@
+import { FAULT_LETTERS } from '../../../engine/lab/definition/fault-letter.ts'
+import { screenLetterOf, scriptLetterOf } from '../../../engine/lab/definition/screen-letter.ts'
+import { possibleFindingsOf } from '../../../engine/lab/run/possible-findings.ts'
+import { commandMenuItemsFor } from '../../../engine/lab/session/command-menu.ts'
+import { FINDING_PHRASES } from '../../../engine/lab/story/default-sentences.ts'
+import type { Scene } from '../../../engine/player/hands-on/plan.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import { type KeyAction, keyActionOf } from '../../widgets/keymap.ts'
+import { type ListItem, numbered } from '../../widgets/prose/list.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { hintOfFaultKey } from '../lesson/fault-keys.ts'
+import { switchesInSandbox } from './sandbox-scene.ts'
+import type { SandboxState } from './sandbox-state.ts'
+
+/** The keys and switches that their letters work directly. */
+export const labItemsOf = ({ scene, run: { session } }: SandboxState): readonly KeyHint[] =>
+  [
+    ...session.lab.keys.map(({ letter, label }) => ({ key: letter, label })),
+    ...switchesInSandbox(session).map(({ key, name, label, values }) => ({
+      key: key!,
+      label: `${label} [${values.find(value => value.name === session.settings[name])?.label}]`,
+    })),
+  ]
+    .map(({ key, label }) => ({ key: screenLetterOf(session.lab, key), label: sanitizeLine(label) }))
+    .filter(({ key }) => scriptLetterOf(scene.baseline.lab, key) !== undefined)
+
+export const faultHintsFor = (place: 'footer' | 'help'): readonly KeyHint[] =>
+  FAULT_LETTERS.map(key => hintOfFaultKey(key, place))
+
+export interface SandboxMenuItem extends ListItem {
+  readonly action?: KeyAction | undefined
+}
+
+const TOOLS = [
+  { key: '&', label: 'what if? Change one thing' },
+  { key: 'l', label: 'only causes and effects' },
+  { key: '%', label: 'repeat it 1,000 times' },
+  { key: '*', label: 'find a run that goes wrong' },
+  { key: 'y', label: 'share this run' },
+  { key: '!', label: 'start again' },
+]
+
+/** A lab's own letter wins over a tool, which is then left to the list of all actions. */
+const toolItemsOf = (scene: Scene): readonly SandboxMenuItem[] =>
+  TOOLS.map(({ key, label }) => ({
+    key: scriptLetterOf(scene.baseline.lab, key) === undefined ? key : undefined,
+    label,
+    action: keyActionOf(key, ['lab', 'sandbox']),
+  }))
+
+/** Null if no menu is open. */
+export const menuItemsOf = (state: SandboxState): readonly SandboxMenuItem[] | null => {
+  const { mode, selection, scene } = state
+  const { session } = state.run
+  if (mode.kind === 'actions') {
+    return [
+      { label: 'pick a machine or a link' },
+      ...labItemsOf(state),
+      ...faultHintsFor('help'),
+      ...toolItemsOf(scene),
+    ]
+  }
+  if (mode.kind === 'finding-menu') return numbered(possibleFindingsOf(session).map(name => FINDING_PHRASES[name]))
+  if (mode.kind !== 'normal' || selection === null) return null
+  return numbered(commandMenuItemsFor(session, selection).map(({ label }) => label))
+}

@@ -1,0 +1,137 @@
+import type { ReactNode } from 'react'
+import { sequenceDiagramViewOfRun } from '../../stage/diagrams-of-run.ts'
+import { minSequenceDiagramWidth } from '../../stage/sequence-diagram.ts'
+import { storyPanel } from '../../stage/story-panel.ts'
+import { tabHints } from '../../stage/tab-cycle.ts'
+import { formatTimeOf } from '../../stage/time-bar.ts'
+import { blankLine, type Line, line } from '../../terminal/line.ts'
+import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
+import { Lines } from '../../widgets/prose/lines.tsx'
+import { StyledText, useTheme } from '../../widgets/prose/styled-text.tsx'
+import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
+import { stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
+import { progressGlyphsOf } from '../../widgets/screen/progress-marks.ts'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import { describeRewind, listHintsOf } from '../hands-on/hands-on-words.ts'
+import { isUnderWay, phaseOf } from '../hands-on/playing.ts'
+import type { Experiments } from './experiments.ts'
+import { faultHintsFor, menuItemsOf } from './menus.ts'
+import {
+  keptRowsOf,
+  leavesOutOf,
+  sandboxStatusOf,
+  sandboxViewOf,
+  tabKeyDestinationInSandbox,
+  timelineOf,
+} from './sandbox-stage.ts'
+import { type SandboxState, taskOf } from './sandbox-state.ts'
+import { drawSweep } from './sweep.ts'
+
+const CLOSE: KeyHint = { key: 'esc', label: 'close' }
+
+const modeKeyHints = (state: SandboxState): readonly KeyHint[] | null => {
+  const { selection, mode, list } = state
+  if (list) return listHintsOf(list)
+  if (mode.kind === 'searching') return [{ key: 'esc', label: 'stop looking' }]
+  if (mode.kind === 'sweep') return [{ key: 'esc', label: 'back to this run' }]
+  if (mode.kind === 'selecting-by-letter') return [{ key: 'a-z', label: 'pick by letter' }, CLOSE]
+  if (menuItemsOf(state) !== null)
+    return [
+      { key: '↑ ↓', label: 'choose' },
+      { key: 'enter', label: 'do it' },
+      ...(selection === null ? [] : [{ key: '← →', label: 'pick another' }]),
+      CLOSE,
+    ]
+  return null
+}
+
+/** The one key that helps most just now. */
+const experimentKeyHint = (state: SandboxState): KeyHint => {
+  const { goals, doneIds } = state.experiments
+  const goal = taskOf(state)
+  const isDone = goal !== undefined && doneIds.includes(goal.id)
+  if (isDone && goals.length > 1) return { key: '>', label: 'next task' }
+  return goal?.tips.length && !isDone ? { key: 't', label: 'tip' } : { key: 'u', label: 'undo' }
+}
+
+const runKeyHints = (state: SandboxState, context: ScreenContext): readonly KeyHint[] => {
+  const { run, stageMode } = state
+  const space = isUnderWay(state) ? 'pause' : phaseOf(state) === 'at rest' ? 'let time pass' : 'play on'
+  return [
+    isUnderWay(state)
+      ? { key: 'enter', label: 'skip ahead' }
+      : { key: 'enter', label: 'all actions', short: 'actions' },
+    { key: 'space', label: space, ...(space !== 'pause' && { short: 'play' }) },
+    { ...experimentKeyHint(state), priority: 1 },
+    ...(run.session.commands.length > 0 ? [{ key: '&', label: 'what if?', priority: 0 }] : []),
+    ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layoutOf(context.size).isSideBySide),
+  ]
+}
+
+const ExperimentDots = ({ goals, doneIds }: Experiments): ReactNode => {
+  const theme = useTheme()
+  const glyphs = progressGlyphsOf(theme)
+  const dots = goals.map(({ id }) => (doneIds.includes(id) ? glyphs.finished : glyphs.new)).join('')
+  return theme.screenReader ? null : <StyledText style="dim">{dots}</StyledText>
+}
+
+/** Room for a heading, a row of names and four lines. */
+const MIN_TIMELINE_ROWS = 6
+
+/** A wide screen has the timeline under the picture, if its lanes fit there. */
+const withTimeline = (stage: readonly Line[], state: SandboxState, { size, theme }: ScreenContext): readonly Line[] => {
+  const { rows, stageColumns, isWide } = layoutOf(size)
+  const above = [...stage.slice(0, countUsedRows(stage)), blankLine]
+  if (!isWide || theme.screenReader || rows - above.length < MIN_TIMELINE_ROWS) return stage
+  const run = state.list?.run ?? state.run
+  const diagram = sequenceDiagramViewOfRun(run)
+  if (minSequenceDiagramWidth(diagram.lanes) > stageColumns / 2) return stage
+  const timeline = storyPanel({ ...timelineOf(run, false), nowUs: null }, diagram)
+  return [...above, ...timeline.draw(stageColumns, rows - above.length, theme)]
+}
+
+export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
+  const { run, mode, list, stageMode, scene } = state
+  const { size, theme } = context
+  const layout = layoutOf(size)
+  const leavesOut = leavesOutOf(state, context)
+  const modeHints = modeKeyHints(state)
+  const faults = modeHints || context.notice ? [] : faultHintsFor('footer')
+  const common = {
+    context,
+    title: `Sandbox: ${scene.baseline.lab.title}`,
+    ...(leavesOut.text && leavesOut.isSubtitle && { subtitle: line(leavesOut.text, 'dim') }),
+    indicator: <ExperimentDots {...state.experiments} />,
+    commonKeyHints: modeHints ?? runKeyHints(state, context),
+  }
+  const showsStage = layout.isSideBySide || context.focus === 'stage'
+  if (mode.kind !== 'sweep' && stageMode === 'timeline' && showsStage && !theme.screenReader) {
+    const timeline = storyPanel(timelineOf(run, state.isStoryCausallyFiltered), sequenceDiagramViewOfRun(run))
+    const lines = timeline.draw(bodyColumnsOf(size), layout.rows, theme)
+    return <Screen {...common} fullWidthLines={lines} readingHints={faults} />
+  }
+  const view = sandboxViewOf(state, context)
+  const { head, text, controlsAcross, hasTimeBar, verdictLines, drawStage } = view
+  const prose = <Lines lines={[...head, ...wordsInView(text, context)]} />
+  if (mode.kind === 'sweep') return <Screen {...common} prose={prose} stage={drawSweep(mode, layout, theme)} />
+  const time = {
+    key: '',
+    label: `time ${formatTimeOf(run)}  ${sandboxStatusOf(state, theme)}`,
+    short: formatTimeOf(run),
+  }
+  return (
+    <Screen
+      {...common}
+      prose={prose}
+      stage={withTimeline(drawStage(stageTopOf(text, context)), state, context)}
+      screenReaderGetsFullStage
+      keptRows={keptRowsOf(view, context)}
+      verdictLines={verdictLines}
+      controls={controlsAcross}
+      notice={context.notice ?? (list && describeRewind(state, list))}
+      readingHints={hasTimeBar || faults.length === 0 ? faults : [...faults, time]}
+    />
+  )
+}

@@ -1,0 +1,75 @@
+import type { ReactNode } from 'react'
+import { allLessons } from '../../../course/catalogue/course.ts'
+import { questionsPerSitting } from '../../../course/quiz/quiz-topic.ts'
+import { closingQuizOf } from '../../../course/workshop/closing-quiz.ts'
+import { blankLine, type Line } from '../../terminal/line.ts'
+import { sanitizeLine } from '../../terminal/sanitize.ts'
+import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
+import { type Define, helpOfScreenWith, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
+import { layoutOf } from '../../widgets/screen/layout.ts'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import { type GoToTransition, onGoToKey, placeOfTypedText } from './go-to.ts'
+
+/** Lets a workshop participant catch up with the others. The state is the text typed so far. */
+const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): ReactNode => {
+  const { course } = context
+  const wanted = placeOfTypedText(typed)
+  const lessons = allLessons(course)
+  const cases = (course.standInCases ?? []).filter(
+    ({ lesson }) => wanted.startsWith('f') || lessons.every(({ id }) => id !== lesson),
+  )
+  const quiz = closingQuizOf(course)
+  const letter = /^[ef]/.exec(wanted)?.[0] ?? ''
+  const all = [
+    ...lessons.map(({ title }, index) => ({ place: `${index + 1}`, title })),
+    ...course.exercises.map(({ title }, index) => ({ place: `e${index + 1}`, title: `Exercise: ${title}` })),
+    ...cases.map(standIn => ({ place: `f${standIn.fallacy}`, title: `One question on "${standIn.title}"` })),
+    ...(quiz ? [{ place: 'q', title: `The quiz (q1 to q${questionsPerSitting(quiz)} for its questions)` }] : []),
+  ]
+  const destinations = all.filter(({ place }) => place.startsWith(letter))
+  const selectedNumber =
+    destinations.findIndex(({ place }) => place === (wanted.startsWith('q') ? 'q' : wanted.split('.')[0])) + 1
+  const rows = destinations.map(
+    ({ place, title }, index): Line => [
+      { text: `${place} `.padStart(4), style: 'key' },
+      { text: sanitizeLine(title), style: index + 1 === selectedNumber ? 'strong' : 'plain' },
+    ],
+  )
+  const examplePage = Math.min(5, allLessons(course)[0]?.numberedPagePositions.length ?? 5)
+  const listHeight = layoutOf(context.size).rows - 4
+  return (
+    <Screen
+      context={context}
+      title="Go to a lesson and page"
+      fullWidthLines={[
+        [
+          {
+            text: `For lesson 1, page ${examplePage}, type 1.${examplePage} and press enter.${course.exercises.length > 0 ? ' For exercise 1, type e1.' : ''}`,
+          },
+        ],
+        blankLine,
+        [{ text: 'Go to: ' }, { text: `${typed}_`, style: 'accent' }],
+        blankLine,
+        ...rows.slice(0, Math.max(listHeight, selectedNumber)).slice(-listHeight),
+      ]}
+      commonKeyHints={[
+        { key: 'enter', label: 'go' },
+        { key: 'esc', label: 'back' },
+      ]}
+    />
+  )
+}
+
+export const goToDefinition: Define<string, GoToTransition> = (typed, context) => ({
+  keys: {
+    scopes: [],
+    onKey: key => onGoToKey(typed, key, context),
+    field: () => ({ text: typed, isNumeric: true, withText: text => text }),
+  },
+  ticking: null,
+  paging: null,
+  cursor: null,
+  help: () => helpOfScreenWith(context),
+  viewport: { ...PAGE_VIEWPORT, fitsShortPane: true },
+  view: () => <GoToScreen context={context} state={typed} />,
+})

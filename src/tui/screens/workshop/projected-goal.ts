@@ -1,0 +1,30 @@
+import { blankLine, type Line } from '../../terminal/line.ts'
+import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
+import { checklistLine } from '../lesson/checklist.ts'
+import { gameOf, type LessonState } from '../lesson/lesson-state.ts'
+import { pageMessageOf } from '../lesson/page-message.ts'
+import { shownRunOf } from '../lesson/page-state.ts'
+import { openGoalOfGoalPage } from '../lesson/tasks/kinds.ts'
+import { routineChecklistLine } from '../lesson/tasks/routine-lines.ts'
+
+/** Kept free from the start, so that the picture holds still when a message comes. */
+const MESSAGE_ROWS = 2
+
+/** A projector hides the page's words, so the goal and the page's message go under the picture. */
+export const projectedGoalLines = (state: LessonState, { size, theme, focus }: ScreenContext): readonly Line[] => {
+  const { task } = state
+  const goal = task.kind === 'goal' || task.kind === 'routine' ? gameOf(state).goal : undefined
+  if (!size.isProjected || theme.screenReader || focus !== 'stage' || goal === undefined) return []
+  const columns = bodyColumnsOf(size)
+  const isReached = openGoalOfGoalPage(state) === undefined
+  const checklist =
+    task.kind === 'routine'
+      ? routineChecklistLine({ ...state, task }, theme)
+      : checklistLine(goal, isReached, shownRunOf(state).session, columns, theme)
+  const words = wrapToWidth(checklist, columns)
+  const message = wrapToWidth(pageMessageOf(state, theme) ?? blankLine, columns)
+  const padding = Array.from({ length: Math.max(0, MESSAGE_ROWS - message.length) }, () => blankLine)
+  return [...words, ...message, ...padding]
+}

@@ -1,0 +1,41 @@
+import { sum } from '../../../../engine/kernel/sum.ts'
+import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
+import { formatQuantity } from '../../../../engine/lab/panels/format-quantity.ts'
+import { OUTCOMES, type Outcome, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
+
+/** The layers of one bar from the bottom: a rate for each outcome, or the one value. Null is a gap. */
+export type Reading = readonly number[] | null
+
+export const readingsOf = ({ series, intervalMs }: TimeChartShape): readonly Reading[] =>
+  series.kind === 'outcomes'
+    ? series.counts.map(counts => OUTCOMES.map(outcome => (counts[outcome] * 1000) / intervalMs))
+    : series.values.map(value => (value === null || !Number.isFinite(value) ? null : [Math.max(0, value)]))
+
+export const totalOf = (reading: Reading): number => sum(reading ?? [])
+
+export const endMsOf = ({ series, fromMs, intervalMs }: TimeChartShape): number =>
+  fromMs + intervalMs * (series.kind === 'outcomes' ? series.counts : series.values).length
+
+/** Undefined if there is no cursor, or it is outside the chart. The very end belongs to the last interval. */
+export const cursorIntervalOf = (shape: TimeChartShape): number | undefined => {
+  const { cursorMs, fromMs, intervalMs } = shape
+  const endMs = endMsOf(shape)
+  if (cursorMs === undefined || cursorMs < fromMs || cursorMs > endMs || endMs === fromMs) return undefined
+  return Math.floor((Math.min(cursorMs, endMs - intervalMs / 2) - fromMs) / intervalMs)
+}
+
+export const formatValue = ({ series }: TimeChartShape, value: number): string =>
+  formatQuantity(value, series.kind === 'outcomes' || series.unit === 'perSecond' ? 'count' : series.unit)
+
+export const nameOfOutcome = ({ series }: TimeChartShape, outcome: Outcome): string =>
+  (series.kind === 'outcomes' && series.names?.[outcome]) || outcome
+
+export const titleOf = ({ title, series }: TimeChartShape): string =>
+  series.kind === 'outcomes' || series.unit === 'perSecond' ? `${title} a second` : title
+
+export const formatTime = ({ clockAtZeroS }: TimeChartShape, ms: number): string => {
+  if (clockAtZeroS === undefined) return formatTrimmedSeconds(ms)
+  const seconds = Math.floor(clockAtZeroS + ms / 1000)
+  const fields = [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, seconds % 60]
+  return fields.map(field => `${field}`.padStart(2, '0')).join(':')
+}

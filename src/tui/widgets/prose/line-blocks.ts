@@ -1,0 +1,29 @@
+import { blankLine, type Line, plainText } from '../../terminal/line.ts'
+
+/** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
+export type LineBlock = readonly Line[]
+
+/** In Node 20, `flat` takes over ten times as long, which shows when each frame joins a long story. */
+export const joinBlocks = (blocks: readonly LineBlock[]): LineBlock => ([] as LineBlock).concat(...blocks)
+
+export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
+  joinBlocks(blocks.map(block => (block.length === 0 ? [] : [blankLine, ...block]))).slice(1)
+
+export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] =>
+  blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
+
+/** Empty if only the heading would fit. */
+export const headingWithBlocksThatFit = (heading: Line, blocks: readonly LineBlock[], rows: number): LineBlock => {
+  const fitting = takeBlocksThatFit(blocks, rows - 1)
+  return fitting.length === 0 ? [] : [heading, ...fitting.flat()]
+}
+
+/** The first form that leaves `spareRows` blank, or else the first that fits at all. */
+export const firstFormThatFits = (
+  forms: readonly LineBlock[],
+  rows: number,
+  spareRows: number,
+): LineBlock | undefined =>
+  forms.find(({ length }) => length <= rows - spareRows) ?? forms.find(({ length }) => length <= rows)
+
+export const countUsedRows = (lines: LineBlock): number => 1 + lines.findLastIndex(row => plainText(row).trim() !== '')

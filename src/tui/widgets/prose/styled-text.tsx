@@ -1,0 +1,15 @@
+import { Text } from 'ink'
+import { createContext, type ReactNode, useContext } from 'react'
+import { createTheme, type Style, type Theme } from '../../terminal/theme.ts'
+
+export const ThemeContext = createContext<Theme>(createTheme({ colour: false, unicode: true }))
+export const useTheme = (): Theme => useContext(ThemeContext)
+
+/** Text in one style, converted to ASCII if the terminal lacks Unicode. */
+export const StyledText = ({
+  style = 'plain',
+  children,
+}: {
+  readonly style?: Style
+  readonly children: string
+}): ReactNode => <Text>{useTheme().paint(style, children)}</Text>

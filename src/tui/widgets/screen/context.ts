@@ -1,0 +1,69 @@
+import type { AtlasSystem } from '../../../course/atlas/system.ts'
+import type { CourseIndex } from '../../../course/catalogue/course.ts'
+import type { PageLink } from '../../../course/catalogue/page-links.ts'
+import type { GlossaryEntry } from '../../../course/glossary/glossary.ts'
+import type { Progress } from '../../../course/learner/progress.ts'
+import type { UserSettings } from '../../../course/progress/settings.ts'
+import type { ScheduledQuestion } from '../../../course/review/due.ts'
+import type { CourseSearch } from '../../../course/search/course-search.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import type { WorkshopState } from '../workshop-state.ts'
+import type { Pane, Viewport } from './layout.ts'
+import type { Reading } from './pager.ts'
+
+export interface SandboxMenuLab {
+  /** The lab's id, as in `netsplit lab NAME`. */
+  readonly name: string
+  readonly title: string
+  readonly about: string
+  readonly experimentIds: readonly string[]
+}
+
+/** What every screen may read besides its own state. */
+export interface ScreenContext {
+  /** The wall-clock time of the latest `AppMessage`, in ms since the Unix epoch. */
+  readonly nowMs: number
+  readonly size: Viewport
+  readonly theme: Theme
+  readonly course: CourseIndex
+  readonly labs: readonly SandboxMenuLab[]
+  /** The labs whose run codes need `--lessons`. */
+  readonly ownLabIds?: readonly string[]
+  readonly glossary: readonly GlossaryEntry[]
+  /** Empty until the search or the glossary needs them. */
+  readonly pageLinks: readonly PageLink[]
+  /** Absent until the search is first opened. */
+  readonly search?: CourseSearch
+  /** Empty until a screen needs it. */
+  readonly atlas: readonly AtlasSystem[]
+  readonly progress: Progress
+  /** The review's schedule. Empty until after the first frame, and recomputed after each answer. */
+  readonly schedule: readonly ScheduledQuestion[]
+  /** True from the start until the first `schedule` is there. */
+  readonly areCountsPending?: boolean
+  readonly settings: UserSettings
+  readonly hasExplicitExerciseFolder?: boolean
+  /** True for a first-time user, until they have been offered a route or have left their first lesson. */
+  readonly offersWayOn?: boolean
+  /** A small screen shows only this pane. */
+  readonly focus: Pane
+  /** How far the learner has paged through this screen's words. */
+  readonly reading?: Reading | undefined
+  readonly workshop: WorkshopState
+  /** The digit of the option under the cursor. A numbered list has no cursor until a key has moved it. */
+  readonly optionCursor?: number | undefined
+  /** A message above the key hints. It stays until the next key. */
+  readonly notice: string | null
+  /** Whether the learner has turned a switch since the program started, and so needs no more hints about that. */
+  readonly hasTurnedSwitch?: boolean
+}
+
+export interface ScreenComponentProps<State> {
+  readonly context: ScreenContext
+  readonly state: State
+}
+
+export interface PracticeScreenProps<State> extends ScreenComponentProps<State> {
+  /** What enter leads to at the end, such as "a design". Null unless this is finished practice on a route. */
+  readonly nextOnRoute: string | null
+}

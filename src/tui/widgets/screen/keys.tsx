@@ -1,0 +1,165 @@
+import { isDeepStrictEqual } from 'node:util'
+import { memo, type ReactNode } from 'react'
+import { clipLine, type Line, lineWidth, paintLines, type TextSpan } from '../../terminal/line.ts'
+import { PaintedRows } from '../../terminal/rows.tsx'
+import { useTheme } from '../prose/styled-text.tsx'
+import { MARGIN_COLUMNS } from './layout.ts'
+
+export interface KeyHint {
+  /** Empty for a word that stands among the keys, such as "done". */
+  readonly key: string
+  readonly label: string
+  /** Replaces the label when the footer is full. */
+  readonly short?: string
+  /** Replaces the hint if the footer has room for it, if need be without its minor keys. */
+  readonly spelledOut?: Pick<KeyHint, 'key' | 'label'>
+  /** In a full bottom row, the lowest priority is dropped first, and among equals the rightmost. Default 0. */
+  readonly priority?: number
+  /** Puts this hint first in the footer. If no hint has it, enter comes first, or else the first key. */
+  readonly isWayOn?: boolean
+  /** Dims a key that works, but is not what the learner should press next. */
+  readonly isQuiet?: boolean
+  /** Left out until the whole question has been shown, because no answer is taken before that. */
+  readonly isAnswer?: boolean
+  /** For a knob's key, the knob's current value. */
+  readonly current?: string
+  /** For a knob's key, all its values in the order in which the key cycles through them. */
+  readonly values?: readonly string[]
+}
+
+/** For a knob, lists its values with the current one in brackets, as in `replicas 1 [3] 5`. */
+export const hintTextAfterKey = (
+  { label, current, values = current === undefined ? [] : [current] }: KeyHint,
+  screenReader = false,
+): Line => {
+  if (screenReader && current !== undefined) {
+    const others = values.filter(value => value !== current)
+    return [{ text: `${label}: ${current}${others.length === 0 ? '' : ` (or ${others.join(' / ')})`}` }]
+  }
+  // With only spaces between them, values such as `1 s 4 s [9 s]` would run together. Two values need no dot, because
+  // the brackets around one of them keep them apart.
+  const separator = values.length > 2 && values.some(value => /[\s,.]/.test(value)) ? ' · ' : ' '
+  return [
+    { text: label },
+    ...values.flatMap(
+      (value, index): Line => [
+        { text: index === 0 ? ' ' : separator, style: 'dim' },
+        value === current ? { text: `[${value}]`, style: 'strong' } : { text: value, style: 'dim' },
+      ],
+    ),
+  ]
+}
+
+export const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line =>
+  hint.key === ''
+    ? [{ text: hint.label, style: 'strong' }]
+    : [
+        { text: hint.key, style: hint.isQuiet ? 'dim' : 'key' },
+        { text: ' ' },
+        ...hintTextAfterKey(hint, screenReader).map(
+          (span): TextSpan => (dimmed || hint.isQuiet ? { ...span, style: 'dim' } : span),
+        ),
+      ]
+
+const MAX_FOOTER_KEYS = 5
+
+const USUAL_GAP_COLUMNS = 3
+const MIN_GAP_COLUMNS = 2
+
+const fitInOneRow = (hints: readonly KeyHint[], columns: number, gap = MIN_GAP_COLUMNS): boolean =>
+  hints.reduce((sum, hint) => sum + lineWidth(hintLine(hint)), MARGIN_COLUMNS) + gap * (hints.length - 1) <= columns
+
+const gapOf = (hints: readonly KeyHint[], columns: number): number =>
+  fitInOneRow(hints, columns, USUAL_GAP_COLUMNS) ? USUAL_GAP_COLUMNS : MIN_GAP_COLUMNS
+
+const withOnlyCurrentValue = ({ values: _, ...hint }: KeyHint): KeyHint => hint
+
+/** Shortens knob hints from `replicas 1 [3] 5` to `replicas [3]`, the widest first, until `hasRoom` is true. */
+const collapseKnobHints = (
+  hints: readonly KeyHint[],
+  hasRoom: (hints: readonly KeyHint[]) => boolean,
+): readonly KeyHint[] => {
+  const [widest] = hints
+    .filter(({ values }) => values !== undefined)
+    .toSorted((a, b) => lineWidth(hintLine(b)) - lineWidth(hintLine(a)))
+  if (widest === undefined || hasRoom(hints)) return hints
+  return collapseKnobHints(hints.with(hints.indexOf(widest), withOnlyCurrentValue(widest)), hasRoom)
+}
+
+/** An empty list gives one empty row. */
+const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
+  const count = Math.max(1, hints.findLastIndex((_, index) => fitInOneRow(hints.slice(0, index + 1), columns)) + 1)
+  return count >= hints.length ? [hints] : [hints.slice(0, count), ...wrapKeyHints(hints.slice(count), columns)]
+}
+
+/** The result has more than `maxRows` rows if shortening all knob hints is not enough. */
+export const shortenAndWrapKeyHints = (
+  hints: readonly KeyHint[],
+  columns: number,
+  maxRows: number,
+): readonly (readonly KeyHint[])[] => {
+  const fewestPossibleRows = wrapKeyHints(hints.map(withOnlyCurrentValue), columns).length
+  const rows = Math.max(maxRows, fewestPossibleRows)
+  const hasRoom = (candidates: readonly KeyHint[]): boolean =>
+    wrapKeyHints(candidates, columns).every((row, index) => index < rows && fitInOneRow(row, columns))
+  return wrapKeyHints(collapseKnobHints(hints, hasRoom), columns)
+}
+
+const HELP: KeyHint = { key: '?', label: 'keys' }
+
+const withoutLeastImportant = (hints: readonly KeyHint[]): readonly KeyHint[] => {
+  const priorities = hints.map(({ priority = 0 }) => priority)
+  return hints.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1)
+}
+
+/** Up to this priority, a key gives way to a hint that can be spelled out. */
+const MAX_MINOR_PRIORITY = 3
+
+const spellOut = (
+  row: readonly KeyHint[],
+  minorKeys: readonly KeyHint[],
+  columns: number,
+): readonly KeyHint[] | null => {
+  const long = row.map(hint => ({ ...hint, ...hint.spelledOut }))
+  if (fitInOneRow(long, columns)) return long
+  const kept = withoutLeastImportant(minorKeys)
+  const isKept = (hint: KeyHint): boolean => kept.includes(hint) || !minorKeys.includes(hint)
+  return minorKeys.length === 0 ? null : spellOut(row.filter(isKept), kept, columns)
+}
+
+/** The way on, the most important other keys that there is room for, and `?`, which lists them all. */
+export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number, hasHelp = true): readonly KeyHint[] => {
+  const words = hints.filter(({ key }) => key === '')
+  const keys = hints.filter(({ key }) => key !== '' && key !== HELP.key)
+  const wayOn = keys.find(({ isWayOn }) => isWayOn) ?? keys.find(({ key }) => key === 'enter') ?? keys[0]
+  const rowWith = (others: readonly KeyHint[]): readonly KeyHint[] => {
+    const row = [...words, ...(wayOn ? [wayOn] : []), ...others, ...(hasHelp ? [HELP] : [])]
+    const form = fitInOneRow(row, columns) ? row : row.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
+    const fits = row.length - words.length <= MAX_FOOTER_KEYS && fitInOneRow(form, columns)
+    if (!fits && others.length > 0) return rowWith(withoutLeastImportant(others))
+    const minorKeys = others.filter(({ priority = 0 }) => priority <= MAX_MINOR_PRIORITY)
+    return (others.some(({ spelledOut }) => spelledOut) && spellOut(row, minorKeys, columns)) || form
+  }
+  return rowWith(keys.filter(hint => hint !== wayOn))
+}
+
+interface KeyHintRowProps {
+  readonly hints: readonly KeyHint[]
+  readonly columns: number
+  readonly dimmed?: boolean
+}
+
+export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
+  const theme = useTheme()
+  const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
+  const gap = gapOf(hints, columns)
+  const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
+  // `ScreenReaderStream` prints only new lines, so if the hints shared a line, a change to one would repeat them all.
+  return (
+    <PaintedRows
+      rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)}
+      width={columns}
+      height={1}
+    />
+  )
+}, isDeepStrictEqual)

@@ -1,0 +1,17 @@
+import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
+import type { AppEffect } from './effect.ts'
+import type { Pane } from './layout.ts'
+
+export interface ScreenTransition<State, OpenedScreen = never> {
+  readonly state: State
+  /** Null clears the current notice, and omitting it keeps it. */
+  readonly notice?: string | null
+  readonly focus?: Pane
+  readonly events?: readonly NewProgressEvent[]
+  readonly effects?: readonly AppEffect[]
+  /** A run code to copy to the clipboard and to show in the share dialogue. */
+  readonly runCodeToShare?: string
+  /** A screen to open on top of this one. */
+  readonly opens?: OpenedScreen
+  readonly leaves?: 'back' | 'home'
+}

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { stepLines } from '../../../../src/tui/screens/lesson/checklist.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+
+it.each([
+  [{ description: 'no order fails', denies: true }, '3', 'no order fails (now 3)'],
+  [{ description: 'no order fails', denies: true }, '0', 'no order fails: 0'],
+  [{ description: 'all 12 are sent', total: '12' }, '4', 'all 12 are sent: 4'],
+  [{ description: 'all 12 are sent', total: '12' }, '12', 'all 12 are sent'],
+])('the step %j with the number %s reads "%s"', (step, progressText, expected) => {
+  const rows = stepLines([], { ...step, progressTemplate: '{ok}', progressText }, { columns: 30, isTight: false })
+  expect(rows.map(row => plainText(row).trim())).toEqual([expected])
+})

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+
+const after = (page: string, moves: readonly string[]) =>
+  moves.reduce((trial, keys) => trial.press(keys).play(), new Trial(bundledCourse).openPage('failures/timing', page))
+const textOf = (trial: Trial) =>
+  trial.rows
+    .map(row => row.slice(0, 33))
+    .join(' ')
+    .replace(/\s+/g, ' ')
+
+it.each([[['enter']], [['k']], [['space', '!', 'k']]])('%j kills the holder, whose lease expires', moves => {
+  const trial = after('a-lock-that-expires', moves)
+  expect(trial.rows.join('\n')).toContain('1.12 The lease expires')
+  expect(textOf(trial)).toContain('The lease expired')
+})
+
+it.each([[['left left left left left left k']], [['space', 'k']], [['space', 'space']]])(
+  'after %j no lease has expired, and the page says so',
+  moves => {
+    const text = textOf(after('a-lock-that-expires', moves))
+    expect(text).toContain('no lease expired')
+    expect(text).not.toContain('The lease expired')
+  },
+)
+
+it('the database sees whose request it is, and both tokens', () => {
+  const screen = after('a-number-for-each-lease', ['2']).rows.join('\n')
+  expect(screen).toMatch(/South wants to read the count.*\n.*its token +2.*\n.*you remember +token 1/)
+})
+
+it.each([
+  ['2 1 2 3 2 1 1', 'You did not remember token 2 when South read'],
+  ['2 1 2 3 2 1 3', 'You did not remember token 2 when South read'],
+  ['1 1 1 1', 'You did not remember token 2 when South read'],
+  ['1 1 1 3', 'You did not remember token 2 when South read'],
+  ['2 2 1 1', "You remembered token 2, yet served North's write"],
+  ['2 2 3', 'You refused a token that was not lower than yours'],
+])('the database that chooses %s is told its mistake', (keys, mistake) => {
+  expect(textOf(after('a-number-for-each-lease', keys.split(' ')))).toContain(mistake)
+})
+
+it('shows the lost update without fenced reads, and then the remedy', () => {
+  expect(after('reading-counts-too', []).rows.join('\n')).toContain('Both wrote 1')
+  expect(textOf(after('reading-counts-too', ['f']))).toContain("so North's write was refused")
+})

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { describeProblems } from '../../../../../src/cli/commands/lesson/format-outcomes.ts'
+import { foldProgress } from '../../../../../src/course/learner/progress.ts'
+import { gamesOfLesson } from '../../../../../src/course/play/lesson-games.ts'
+import { runToCompletion } from '../../../../../src/engine/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../../../../../src/engine/lab/tasks/lab-evaluator.ts'
+import { hasRoomForVerdict } from '../../../../../src/tui/screens/lesson/check/page-problems.ts'
+import { reportPageOutcomes } from '../../../../../src/tui/screens/lesson/check/play-page.ts'
+import { lessonStateOf } from '../../../../../src/tui/screens/lesson/lesson-state.ts'
+import { play } from '../../../../engine/player/toy-game.ts'
+import { bundledCourse } from '../../../../support/bundled-course.ts'
+import { sample } from '../../../../support/sample.ts'
+import { Trial } from '../../../app/trial.ts'
+
+const SAMPLE = { limit: 600, seed: 1 }
+
+/** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
+const LONG_WAYS = [
+  ['base/conflict-resolution', 'b p space', 'h space x space space w b space'],
+  ['cap/partition-tolerance', 'p 1 w p 2', 'h left left p 2 k h'],
+  ['cap/partition-tolerance', 'p 1 w space', 'h left left p 2 k h'],
+  ['challenges/non-determinism', 'r', 'r b b b d w r b'],
+  ['challenges/non-determinism', 'b', 'r r b b d w r b'],
+  ['failures/proof-of-work', 'p 1 b p 2', 'h left left p 1 w h'],
+  ['onward/raft', 'k 1', 'p k 2 w k 1 h'],
+  ['onward/raft', 'k 2', 'space p h p space w k 1 k 1 h'],
+  ['onward/raft', 'p h k 1 p w', 'k 1 h k 2'],
+]
+
+export const testOutcomes = id => {
+  it.each(LONG_WAYS.filter(([lessonId]) => lessonId === id).map(([, ...keys]) => keys))(
+    'after %s, the puzzle has a remark, and can still be solved',
+    (detour, rest) => {
+      const trial = play(new Trial(bundledCourse).openPage(id, 'your-turn'), detour)
+      expect(trial.lesson.verdict.kind).toBe('open')
+      expect(play(trial, rest).lesson.verdict.kind).toBe('solved')
+    },
+  )
+
+  it('explains every setting and a sample of moves', () => {
+    const lesson = bundledCourse.lesson(id)
+    const games = [...gamesOfLesson(lesson, resolveLabWithBuiltIns(lesson.lab))].filter(({ game }) => game.goal)
+    const problems = sample(games, 1, id).flatMap(({ page, opened, game }) => {
+      const state = lessonStateOf(opened, foldProgress([]))
+      const report = runToCompletion(reportPageOutcomes(state, game, SAMPLE))
+      // No single routine wins a dilemma.
+      expect(report.groups[0][0].verdict.kind, page.id).toBe(game.goal.machine?.isDilemma ? 'lost' : 'solved')
+      // A sample of moves need not meet every rule.
+      const unusedTexts = report.coverage === null ? report.unusedTexts : []
+      const hasLongWay = keys =>
+        game.puzzle && LONG_WAYS.some(([lessonId, detour]) => lessonId === id && detour === keys)
+      const real = report.problems.filter(({ kind, keys }) => kind !== 'dead-end' || !keys.every(hasLongWay))
+      return describeProblems({ ...report, problems: real, unusedTexts }, text => hasRoomForVerdict(state, text)).map(
+        problem => `${page.id} has ${problem}`,
+      )
+    })
+    expect(problems).toEqual([])
+  })
+}

@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest'
+import { allLessons, questionSets } from '../../../../src/course/catalogue/course.ts'
+import { GENERATED_QUESTION_KINDS } from '../../../../src/course/generated/kinds.ts'
+import { knowledgeOf } from '../../../../src/course/ideas/knowledge.ts'
+import { loadLabByName } from '../../../../src/course/labs/labs.ts'
+import { allMissesOf } from '../../../../src/course/review/misses.ts'
+import { describeMisses } from '../../../../src/course/review/mistakes.ts'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
+import { loadMistakes, loadQuestion } from '../../../../src/tui/app/effects/load-question.ts'
+import { drawIdeas } from '../../../../src/tui/screens/progress/idea-lines.ts'
+import { drawWholeMistake } from '../../../../src/tui/screens/progress/mistake-lines.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { layoutOf } from '../../../../src/tui/widgets/screen/layout.ts'
+import { bundledCourse as course } from '../../../support/bundled-course.ts'
+import { ASCII, answered, openProgress, predicted, progressOf } from './learner.ts'
+
+const wrongAnswerTo = question => {
+  if (question.kind === 'estimate') return { kind: 'number', value: -1e12 }
+  if (question.kind === 'order') return { kind: 'order', order: question.steps.map((_, at) => at).reverse() }
+  const wrong = question.options.findIndex(({ right }) => !right)
+  return { kind: 'choices', choices: [Math.max(0, wrong)] }
+}
+
+const lessons = allLessons(course.index)
+const questions = [
+  ...questionSets(course.index.tracks).flatMap(({ id: ownerId, questionIds }) =>
+    questionIds.map(questionId => [ownerId, { kind: 'hand-written', ownerId, questionId }]),
+  ),
+  ...GENERATED_QUESTION_KINDS.map(({ name }) => [`runs/${name}`, { kind: 'generated', generatedKind: name, seed: 7 }]),
+].map(([ownerId, ref]) => ({ ownerId, question: loadQuestion(course, ref) }))
+const answers = questions.map(({ ownerId, question }) =>
+  answered(ownerId, question.id, false, { answer: wrongAnswerTo(question) }),
+)
+const predictions = lessons.flatMap(({ id }) =>
+  loadLabByName(course, id).predictions.map(({ id: name, options }) =>
+    predicted(id, name, options[0].id, options[1].id),
+  ),
+)
+const done = lessons.flatMap(({ id: lesson }) => [
+  { kind: 'lesson-finished', lesson },
+  { kind: 'puzzle-solved', lesson, moves: 2, code: 'x', watched: true },
+])
+const progress = progressOf([...answers, ...predictions.flat(), ...done])
+const mistakes = runToCompletion(loadMistakes(course, allMissesOf(course.index, progress)))
+
+test('every question, prediction and generated kind has both answers, a reply and a correction', () => {
+  expect(mistakes).toHaveLength(answers.length + predictions.length)
+  expect(
+    mistakes.filter(
+      ({ wrongAnswer, rightAnswer, reply, correction }) => !wrongAnswer || !rightAnswer || !reply || !correction,
+    ),
+  ).toEqual([])
+})
+
+test('a mistake has a page unless its question says that none explains it', () => {
+  const withoutPage = mistakes.filter(({ page }) => page === null)
+  const unexplained = Object.values(course.index.explainingPages).filter(page => page === null)
+  expect(withoutPage).toHaveLength(unexplained.length)
+  expect(withoutPage.map(({ id }) => id)).toContain('fallacies signed-bytes')
+})
+
+test('every belief and every reply was written for the option that was chosen', () => {
+  const described = (events, question) => {
+    const misses = allMissesOf(course.index, progressOf(events))
+    // biome-ignore lint/correctness/useYield: the question is loaded already
+    const load = function* () {
+      return question
+    }
+    const [{ misconception, reply }] = runToCompletion(describeMisses(course, load, misses))
+    return [misconception?.id, reply]
+  }
+  let beliefs = 0
+  for (const { ownerId, question } of questions)
+    for (const [at, { right, misconception, why }] of (question.options ?? []).entries()) {
+      if (right) continue
+      const chosen = answered(ownerId, question.id, false, { answer: { kind: 'choices', choices: [at] } })
+      expect(described([chosen], question), `${ownerId} ${question.id}`).toEqual([misconception, why])
+      beliefs += Number(misconception !== undefined)
+    }
+  for (const { id } of lessons)
+    for (const { id: name, options } of loadLabByName(course, id).predictions)
+      for (const [at, option] of options.entries()) {
+        const events = predicted(id, name, option.id, options.at(at - 1).id)
+        expect(described(events), `${id} ${name}`).toEqual([option.misconceptions[0], option.why])
+      }
+  expect(beliefs).toBeGreaterThan(100)
+})
+
+test('an answer without options, such as a number or an order, reveals no belief', () => {
+  const ids = questions.flatMap(({ ownerId, question }) => (question.options ? [] : `${ownerId} ${question.id}`))
+  expect(mistakes.filter(({ id, misconception }) => ids.includes(id) && misconception !== null)).toEqual([])
+})
+
+test.each([
+  [60, 18],
+  [80, 24],
+  [120, 40],
+])('at %ix%i, every idea fits the screen, and every mistake can be read whole', (columns, rows) => {
+  const { model } = openProgress(course, progress, { columns, rows }, ASCII)
+  const room = { columns: columns - 2, rows: layoutOf(model.size).rows }
+  const squeeze = text => text.replace(/\s/g, '')
+  const { ideas } = knowledgeOf(course.index, progress)
+  expect(ideas.flatMap(({ openMisses }) => openMisses)).toHaveLength(mistakes.length)
+  for (const idea of ideas) {
+    const lines = drawIdeas(idea, model).map(plainText)
+    expect(lines.length, idea.id).toBeLessThanOrEqual(rows - 3)
+    expect(lines.filter(row => row.length > room.columns)).toEqual([])
+    expect(lines.filter(row => row.includes(`>x ${idea.name}`))).toHaveLength(1)
+  }
+  for (const mistake of mistakes) {
+    const lines = drawWholeMistake(mistake, room.columns, ASCII).map(plainText)
+    expect(lines.filter(row => row.length > room.columns)).toEqual([])
+    expect(squeeze(lines.join(''))).toContain(squeeze(mistake.reply))
+  }
+})

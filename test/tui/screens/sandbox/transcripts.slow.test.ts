@@ -1,0 +1,14 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sample } from '../../../support/sample.ts'
+import { rewriteTranscript } from '../hands-on/transcript.ts'
+import { transcribeSandbox } from './transcript.ts'
+
+// After a change, run this file with --mode=all -u, and read the diff as a learner would read the screen.
+
+it.each(readdirSync('test/tui/screens/sandbox/golden'))('the sandboxes of %s say what they did', async name => {
+  const text = readFileSync(`test/tui/screens/sandbox/golden/${name}`, 'utf8')
+  const rewritten = rewriteTranscript(bundledCourse, text, commands => sample(commands, 5, name), transcribeSandbox)
+  await expect(rewritten).toMatchFileSnapshot(`golden/${name}`)
+})
