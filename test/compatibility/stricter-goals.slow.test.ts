@@ -20,7 +20,7 @@ const editYaml = (file, edit) => {
 const play = (trial, keys) => keys.split(' ').reduce((_, key) => trial.press(key).play(), trial)
 const openGoal = trial => trial.openLesson(LESSON, 1)
 const openPuzzle = trial => trial.openPage(LESSON, 'your-turn')
-const openExperiment = trial => trial.choose('sandbox').choose('cafe')
+const openSandboxTask = trial => trial.choose('sandbox').choose('cafe')
 const winsIn = events => events.filter(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
 
 /** The journal of somebody who makes the moves that won the goal, the puzzle and the experiment as they were released. */
@@ -28,7 +28,7 @@ const playAll = course =>
   [
     play(openGoal(new Trial(course)), 'p w space r space'),
     play(openPuzzle(new Trial(course)), 'd w space P space enter'),
-    play(openExperiment(new Trial(course)), 'p enter w r'),
+    play(openSandboxTask(new Trial(course)), 'p enter w r'),
   ]
     .flatMap(({ events }) => events)
     .map((event, index) => ({ ...event, id: `${index}`, at: new Date(1.7e12 + 1000 * index).toISOString(), v: 1 }))
@@ -66,7 +66,7 @@ describe('after a goal, a puzzle and an experiment have been made stricter', () 
     const learner = () => new Trial(course).withJournal(events)
     expect(openGoal(learner()).words).toContain('✓ Bob pays the old price')
     expect(openPuzzle(learner()).lesson.task.fewestMoves).toBe(3)
-    expect(openExperiment(learner()).sandbox.experiments.doneIds).toEqual(['old-price'])
+    expect(openSandboxTask(learner()).sandbox.tasks.doneIds).toEqual(['old-price'])
   })
 
   it('progress, the class report and the gallery print what they printed before', () => {

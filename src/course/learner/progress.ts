@@ -329,7 +329,7 @@ const UNTOUCHED_LESSON: LessonProgress = emptyLessonProgress('')
 export const lessonProgress = (progress: Progress, id: string): LessonProgress =>
   progress.lessons.get(id) ?? { ...UNTOUCHED_LESSON, lesson: id }
 
-/** A sandbox's experiments are saved as goals of this pseudo lesson. The colon keeps it apart from real lessons. */
+/** A sandbox's tasks are saved as goals of this pseudo lesson. The colon keeps it apart from real lessons. */
 export const sandboxPseudoLessonId = (lab: string): string => `sandbox:${lab}`
 
 /** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */

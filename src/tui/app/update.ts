@@ -6,9 +6,9 @@ import { hasMoreText } from '../screens/lesson/page-more.ts'
 import { whyWhatIfIsClosed } from '../screens/lesson/page-what-if.ts'
 import { unplayedPredictionOf } from '../screens/lesson/tasks/kinds.ts'
 import { missToLoad } from '../screens/progress/progress-state.ts'
-import { experimentsOf, savedExperimentsOf } from '../screens/sandbox/experiments.ts'
 import { onSandboxClick } from '../screens/sandbox/sandbox-click.ts'
 import { demoOfGallery, initialSandboxState } from '../screens/sandbox/sandbox-state.ts'
+import { savedTasksOf, tasksOf } from '../screens/sandbox/tasks.ts'
 import { onShareKey } from '../screens/share/share-keys.ts'
 import { onWorkshopKey } from '../screens/workshop/workshop-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
@@ -114,9 +114,9 @@ const onLabOpened = (model: AppModel, { lab, run, atUs, notice }: AppMessageOf<'
   const isOfLesson = isLessonOrChapter(model.course, lab.id)
   const goals = isOfLesson ? [] : lab.goals
   const isOfCourse = model.labs.some(({ name, title }) => name === lab.id && title === lab.title)
-  const experiments = isOfCourse ? savedExperimentsOf(lab, model.progress) : experimentsOf(goals)
+  const tasks = isOfCourse ? savedTasksOf(lab, model.progress) : tasksOf(goals)
   const ofLesson = isOfLesson && { showList: DEFAULT_SHOW_LIST }
-  const state = isSame ? saved : initialSandboxState(lab, run, { atUs, experiments, ...ofLesson })
+  const state = isSame ? saved : initialSandboxState(lab, run, { atUs, tasks, ...ofLesson })
   return { ...pushScreen(model, { kind: 'sandbox', state }), notice: notice ?? model.notice }
 }
 

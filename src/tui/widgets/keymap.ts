@@ -33,8 +33,8 @@ export type KeyAction =
   | 'toggle-causes'
   | 'select-by-letter'
   | 'sweep'
-  | 'next-experiment'
-  | 'previous-experiment'
+  | 'next-task'
+  | 'previous-task'
   | 'next-round'
   | 'previous-round'
   | 'next-day'
@@ -221,8 +221,8 @@ export const keymap: readonly KeyBinding[] = [
   bind('lesson', 'V', 'vote-banner', 'a big sign, in a workshop'),
   bind('lesson', '#', 'status-banner', 'a big sign, in a workshop'),
   bind('quiz', '#', 'status-banner', 'a big sign, in a workshop'),
-  bind('sandbox', '>', 'next-experiment', 'another task'),
-  bind('sandbox', '<', 'previous-experiment', 'another task'),
+  bind('sandbox', '>', 'next-task', 'another task'),
+  bind('sandbox', '<', 'previous-task', 'another task'),
   bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),
   bind('sandbox', 'f', 'select-by-letter', 'pick anything by its letter'),
   bind('sandbox', '%', 'sweep', 'a thousand runs like this one'),

@@ -16,9 +16,9 @@ import type { AppScreen } from '../../../tui/app/model.ts'
 import { hasRoomForVerdict } from '../../../tui/screens/lesson/check/page-problems.ts'
 import { furtherKeysOf, reportPageOutcomes } from '../../../tui/screens/lesson/check/play-page.ts'
 import { lessonStateOf } from '../../../tui/screens/lesson/lesson-state.ts'
-import { reportTaskOutcomes } from '../../../tui/screens/sandbox/experiment-outcomes.ts'
-import { openExperiment } from '../../../tui/screens/sandbox/sandbox-state.ts'
-import { hasRoomInExperiment } from '../../../tui/screens/sandbox/sandbox-words.ts'
+import { openSandboxTask } from '../../../tui/screens/sandbox/sandbox-state.ts'
+import { hasRoomInTask } from '../../../tui/screens/sandbox/sandbox-words.ts'
+import { reportTaskOutcomes } from '../../../tui/screens/sandbox/task-outcomes.ts'
 
 export type PlayablePart = Pick<CoursePart, 'load' | 'labFiles'>
 
@@ -68,7 +68,7 @@ export function* subjectsOf(parts: readonly PlayablePart[], chosen: string | und
     const { yaml } = parseAndMigrateLabYaml(labFile)
     for (const [index, goal] of lab.goals.entries()) {
       if (!isChosen(goal.id, index + 1)) continue
-      const state = openExperiment(lab, goal)
+      const state = openSandboxTask(lab, goal)
       yield {
         kind: 'task',
         id: goal.id,
@@ -80,7 +80,7 @@ export function* subjectsOf(parts: readonly PlayablePart[], chosen: string | und
         furtherKeys: [...FAULT_LETTERS, 'enter'],
         report: options => reportTaskOutcomes(state, options),
         fixedSentences: [],
-        hasRoomFor: verdict => hasRoomInExperiment(state, verdict),
+        hasRoomFor: verdict => hasRoomInTask(state, verdict),
       }
     }
   }

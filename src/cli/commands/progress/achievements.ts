@@ -124,9 +124,9 @@ const designRoundsSolved = ({ course: { briefs }, progress }: AchievementSource)
 }
 
 const experimentsDone = ({ labs, progress }: AchievementSource): Achievement => {
-  const counts = labs.map(({ name, title, experimentIds }) => {
+  const counts = labs.map(({ name, title, taskIds }) => {
     const { goals } = lessonProgress(progress, sandboxPseudoLessonId(name))
-    return { id: name, title, done: experimentIds.filter(id => goals.has(id)).length, total: experimentIds.length }
+    return { id: name, title, done: taskIds.filter(id => goals.has(id)).length, total: taskIds.length }
   })
   return {
     id: 'experiments',

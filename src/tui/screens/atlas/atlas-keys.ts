@@ -3,9 +3,9 @@ import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { FAULT_KEYS } from '../lesson/fault-keys.ts'
-import { experimentsOf } from '../sandbox/experiments.ts'
 import { onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { initialSandboxState, type SandboxState } from '../sandbox/sandbox-state.ts'
+import { tasksOf } from '../sandbox/tasks.ts'
 import type { AtlasComparisonScreenState, AtlasSystemScreenState, ComparisonMenuState } from './atlas-state.ts'
 import {
   runExperimentsOnNextPreset,
@@ -28,12 +28,12 @@ const moveIndex = (from: number, count: number, { id }: PressedKey): number => {
   return cursorAfterKey(withViKeys(id), from, count) ?? (from + count + (STEP_BY_ACTION[action ?? ''] ?? 0)) % count
 }
 
-const openExperiment = ({ preset, partitioned: { session } }: SimulatedSystem): SandboxState =>
+const openSandboxTask = ({ preset, partitioned: { session } }: SimulatedSystem): SandboxState =>
   initialSandboxState(
     session.lab,
     { commands: session.commands },
     {
-      experiments: experimentsOf(session.lab.goals),
+      experiments: tasksOf(session.lab.goals),
       demo: {
         title: session.lab.goals[0]?.description ?? 'The experiment',
         about: `Alice and n1 are cut off, and later the network heals. ${preset.description}`,
@@ -55,10 +55,10 @@ export const onAtlasSystemKey = (
   const { simulatedSystem, page } = state
   if (state.showsSources) return { state: { simulatedSystem, page } }
   if (key.id === 's') return { state: { ...state, showsSources: true } }
-  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(simulatedSystem) } }
+  if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openSandboxTask(simulatedSystem) } }
   if (Object.hasOwn(FAULT_KEYS, key.id)) {
     const { lab } = simulatedSystem.partitioned.session
-    const fresh = initialSandboxState(lab, {}, { experiments: experimentsOf(lab.goals) })
+    const fresh = initialSandboxState(lab, {}, { experiments: tasksOf(lab.goals) })
     const { state: sandbox, ...rest } = onSandboxKey(fresh, key, context)
     return { ...rest, state, opens: { kind: 'sandbox', state: sandbox } }
   }

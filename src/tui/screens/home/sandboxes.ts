@@ -17,11 +17,11 @@ const ORDER = GROUPS.flatMap(({ names }) => names)
 const orderedLabs = ({ labs }: ScreenContext): readonly SandboxMenuLab[] =>
   labs.toSorted((a, b) => ORDER.indexOf(a.name) - ORDER.indexOf(b.name))
 
-const countDone = ({ name, experimentIds }: SandboxMenuLab, { progress }: ScreenContext): number =>
-  experimentIds.filter(id => lessonProgress(progress, sandboxPseudoLessonId(name)).goals.has(id)).length
+const countDone = ({ name, taskIds }: SandboxMenuLab, { progress }: ScreenContext): number =>
+  taskIds.filter(id => lessonProgress(progress, sandboxPseudoLessonId(name)).goals.has(id)).length
 
 export const suggestedSandbox = (context: ScreenContext): SandboxMenuLab | undefined =>
-  orderedLabs(context).find(lab => countDone(lab, context) < lab.experimentIds.length)
+  orderedLabs(context).find(lab => countDone(lab, context) < lab.taskIds.length)
 
 /** No lab's name has a space. */
 export const GALLERY_MENU_VALUE = menuValueOf('screen', 'gallery')
@@ -36,14 +36,14 @@ export const sandboxMenuEntries = (context: ScreenContext): DescribedMenuEntries
   const suggested = suggestedSandbox(context)
   const isNewcomer = context.labs.every(lab => countDone(lab, context) === 0)
   const labs = orderedLabs(context).map(lab => {
-    const [done, count] = [countDone(lab, context), lab.experimentIds.length]
+    const [done, count] = [countDone(lab, context), lab.taskIds.length]
     const heading = GROUPS.find(({ names }) => names[0] === lab.name)?.heading
     const suffix = done > 0 ? `${done} of ${count}` : lab === suggested && (isNewcomer ? '(start here)' : '(next)')
-    const experiments = `It has ${formatCount(count, 'task')} to try${done > 0 ? `, and you have done ${done}` : ''}.`
+    const tasks = `It has ${formatCount(count, 'task')} to try${done > 0 ? `, and you have done ${done}` : ''}.`
     return {
       value: lab.name,
       label: lab.title,
-      about: count === 0 ? lab.about : `${lab.about}\n\n${experiments}`,
+      about: count === 0 ? lab.about : `${lab.about}\n\n${tasks}`,
       ...(heading && { heading }),
       ...(suffix && { suffix }),
     }

@@ -3,12 +3,12 @@ import { labKeysInHelp } from '../../stage/lab-key-hints.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { type Define, helpOfScreenWith, isAbovePanel, type ScreenHelp } from '../../widgets/screen/definition.ts'
 import { isHandsOnComputing, isUnderWay } from '../hands-on/playing.ts'
-import { searchForExperimentTip } from './experiment-tips.ts'
 import { faultHintsFor } from './menus.ts'
 import { isKeyBoundInSandbox, onSandboxKey, tickSandbox } from './sandbox-keys.ts'
 import { SandboxScreen } from './sandbox-screen.tsx'
 import { sandboxViewOf, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
 import { type SandboxState, type SandboxTransition, withTicksSaved } from './sandbox-state.ts'
+import { searchForTaskTip } from './task-tips.ts'
 
 const helpOf = ({ run }: SandboxState, context: ScreenContext): ScreenHelp => {
   const { lab } = run.session
@@ -37,7 +37,7 @@ export const sandboxDefinition: Define<SandboxState, SandboxTransition> = (state
     isPlaying: () => isUnderWay(state),
     isComputing: () => isHandsOnComputing(state),
     run: state.run,
-    search: () => searchForExperimentTip(state),
+    search: () => searchForTaskTip(state),
   },
   paging: { text: () => (state.stageMode === 'timeline' ? null : sandboxViewOf(state, context).text) },
   cursor: null,

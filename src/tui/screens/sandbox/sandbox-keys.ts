@@ -28,8 +28,8 @@ import {
   selectableItems,
   selectableItemsByLetter,
   taskOf,
-  turnExperiment,
-  withExperimentJudged,
+  turnTask,
+  withTaskJudged,
 } from './sandbox-state.ts'
 import { createSweepMode } from './sweep.ts'
 
@@ -141,15 +141,15 @@ function* onModeKey(state: SandboxState, key: PressedKey): Sliced<SandboxTransit
   }
 }
 
-const noticeIfAllDone = ({ experiments: { goals, doneIds } }: SandboxState): string | null =>
+const noticeIfAllDone = ({ tasks: { goals, doneIds } }: SandboxState): string | null =>
   doneIds.length === goals.length ? 'You have done every task. Press enter for more ways to break it.' : null
 
 const showNextTip = (state: SandboxState): SandboxTransition => {
-  const { experiments } = state
+  const { tasks } = state
   const count = taskOf(state)?.tips.length ?? 0
   if (count === 0) return { state, notice: 'There is no tip here.' }
-  const tipsShown = (experiments.tipsShown + 1) % (count + 1)
-  return { ...change(state, { experiments: { ...experiments, tipsShown } }), focus: 'prose' }
+  const tipsShown = (tasks.tipsShown + 1) % (count + 1)
+  return { ...change(state, { tasks: { ...tasks, tipsShown } }), focus: 'prose' }
 }
 
 const onEscape = (state: SandboxState): SandboxTransition => {
@@ -167,11 +167,11 @@ function* onRunKey(state: SandboxState, key: PressedKey): Sliced<SandboxTransiti
       return isUnderWay(state) ? yield* skipAhead(state) : change(state, { mode: { kind: 'actions' }, cursor: 0 })
     case 'tip':
       return showNextTip(state)
-    case 'next-experiment':
-    case 'previous-experiment':
-      return state.experiments.goals.length <= 1
-        ? { state, notice: `This lab has no ${state.experiments.goals.length === 0 ? 'tasks' : 'other task'}.` }
-        : { state: turnExperiment(state, action === 'next-experiment' ? 1 : -1), notice: noticeIfAllDone(state) }
+    case 'next-task':
+    case 'previous-task':
+      return state.tasks.goals.length <= 1
+        ? { state, notice: `This lab has no ${state.tasks.goals.length === 0 ? 'tasks' : 'other task'}.` }
+        : { state: turnTask(state, action === 'next-task' ? 1 : -1), notice: noticeIfAllDone(state) }
     case 'select-by-letter':
       return change(yield* withStops(state), { mode: { kind: 'selecting-by-letter' } })
     case 'sweep':
@@ -217,7 +217,7 @@ const hasValidSelection = (state: SandboxState): boolean =>
   !isUnderWay(state) && selectableItems(state.run).some(candidate => isDeepStrictEqual(candidate, state.selection))
 
 const finish = (transition: SandboxTransition): SandboxTransition => {
-  const judged = withExperimentJudged(transition.state)
+  const judged = withTaskJudged(transition.state)
   const state = judged.selection === null || hasValidSelection(judged) ? judged : { ...judged, selection: null }
   if (state.mode.kind === 'selecting-by-letter') return { ...transition, state, focus: 'stage' }
   if (menuItemsOf(state) === null && state.list === null) return { ...transition, state }
@@ -236,7 +236,7 @@ export const onSandboxKey = (state: SandboxState, key: PressedKey, context: Scre
 
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxTransition => {
   const { work } = state
-  if (work === null) return { state: withExperimentJudged(withTick(state, elapsedMs)) }
+  if (work === null) return { state: withTaskJudged(withTick(state, elapsedMs)) }
   work.advance()
   return work.result ? finish(work.result) : { state }
 }

@@ -96,10 +96,9 @@ export function* performMenuItem(state: SandboxState, { command }: CommandMenuIt
 
 /** The gallery's demo plays again. Any other run starts afresh, without the commands of a demo or a run code. */
 function* restart(state: SandboxState): Sliced<SandboxTransition> {
-  const { run, demo, experiments, scene } = state
+  const { run, demo, tasks, scene } = state
   const { seed, settings, commands, setupEndUs } = scene.baseline
-  if (demo && experiments.goals.length === 0)
-    return { state: replaceRun(state, { seed, settings, commands }, { demo }) }
+  if (demo && tasks.goals.length === 0) return { state: replaceRun(state, { seed, settings, commands }, { demo }) }
   const switches = switchesInSandbox(run.session).map(({ name }) => [name, run.session.settings[name]])
   const kept = Object.fromEntries(switches)
   const notice = 'The run starts again with the same settings.'
@@ -110,11 +109,11 @@ function* restart(state: SandboxState): Sliced<SandboxTransition> {
 }
 
 function* undo(state: SandboxState): Sliced<SandboxTransition> {
-  const { past, replaced, experiments } = state
+  const { past, replaced, tasks } = state
   if (past.length > 0) return { state: yield* restore(state, 'past', 'undone') }
   if (replaced === null) return { state, notice: 'There is nothing to undo.' }
   const earlier = editState(replaced, draft => {
-    draft.experiments.doneIds = experiments.doneIds
+    draft.tasks.doneIds = tasks.doneIds
   })
   return { state: yield* withStops(earlier), notice: 'This is your earlier run.' }
 }

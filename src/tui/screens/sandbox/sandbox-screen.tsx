@@ -16,7 +16,6 @@ import { progressGlyphsOf } from '../../widgets/screen/progress-marks.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { describeRewind, listHintsOf } from '../hands-on/hands-on-words.ts'
 import { isUnderWay, phaseOf } from '../hands-on/playing.ts'
-import type { Experiments } from './experiments.ts'
 import { faultHintsFor, menuItemsOf } from './menus.ts'
 import {
   keptRowsOf,
@@ -28,6 +27,7 @@ import {
 } from './sandbox-stage.ts'
 import { type SandboxState, taskOf } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
+import type { SandboxTasks } from './tasks.ts'
 
 const CLOSE: KeyHint = { key: 'esc', label: 'close' }
 
@@ -48,8 +48,8 @@ const modeKeyHints = (state: SandboxState): readonly KeyHint[] | null => {
 }
 
 /** The one key that helps most just now. */
-const experimentKeyHint = (state: SandboxState): KeyHint => {
-  const { goals, doneIds } = state.experiments
+const taskKeyHint = (state: SandboxState): KeyHint => {
+  const { goals, doneIds } = state.tasks
   const goal = taskOf(state)
   const isDone = goal !== undefined && doneIds.includes(goal.id)
   if (isDone && goals.length > 1) return { key: '>', label: 'next task' }
@@ -64,13 +64,13 @@ const runKeyHints = (state: SandboxState, context: ScreenContext): readonly KeyH
       ? { key: 'enter', label: 'skip ahead' }
       : { key: 'enter', label: 'all actions', short: 'actions' },
     { key: 'space', label: space, ...(space !== 'pause' && { short: 'play' }) },
-    { ...experimentKeyHint(state), priority: 1 },
+    { ...taskKeyHint(state), priority: 1 },
     ...(run.session.commands.length > 0 ? [{ key: '&', label: 'what if?', priority: 0 }] : []),
     ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layoutOf(context.size).isSideBySide),
   ]
 }
 
-const ExperimentDots = ({ goals, doneIds }: Experiments): ReactNode => {
+const TaskDots = ({ goals, doneIds }: SandboxTasks): ReactNode => {
   const theme = useTheme()
   const glyphs = progressGlyphsOf(theme)
   const dots = goals.map(({ id }) => (doneIds.includes(id) ? glyphs.finished : glyphs.new)).join('')
@@ -103,7 +103,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     context,
     title: `Sandbox: ${scene.baseline.lab.title}`,
     ...(leavesOut.text && leavesOut.isSubtitle && { subtitle: line(leavesOut.text, 'dim') }),
-    indicator: <ExperimentDots {...state.experiments} />,
+    indicator: <TaskDots {...state.tasks} />,
     commonKeyHints: modeHints ?? runKeyHints(state, context),
   }
   const showsStage = layout.isSideBySide || context.focus === 'stage'

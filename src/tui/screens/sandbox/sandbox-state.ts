@@ -17,10 +17,10 @@ import type { ListCursor } from '../../widgets/prose/list.ts'
 import type { HandsOnRun, RunTransition } from '../hands-on/hands-on-state.ts'
 import { initialHandsOnRun } from '../hands-on/opening.ts'
 import { withStops } from '../hands-on/playing.ts'
-import { currentExperimentOf, type Experiments, experimentsOf } from './experiments.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import { openingUsOf, sceneOfSandbox } from './sandbox-scene.ts'
 import type { SandboxSweepMode } from './sweep.ts'
+import { currentTaskOf, type SandboxTasks, tasksOf } from './tasks.ts'
 
 /** A ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
@@ -44,7 +44,7 @@ export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
 
 /** What stays when another run takes the stage. */
 interface Setting {
-  readonly experiments: Experiments
+  readonly tasks: SandboxTasks
   readonly showList: readonly ShowEntry[]
   readonly demo?: SandboxDemo | undefined
 }
@@ -77,14 +77,8 @@ function* lookAhead(state: SandboxState): Sliced<SandboxTransition> {
 
 /** A sandbox at the start of its task or, for a run that has commands or an `atUs`, of that run. */
 export const initialSandboxState = (lab: Lab, inputs: RunInputs, options: SandboxOptions = {}): SandboxState => {
-  const {
-    atUs = null,
-    experiments = experimentsOf([]),
-    showList = defaultShowList(lab),
-    demo,
-    replaced = null,
-  } = options
-  const goal = demo ? lab.goals.find(({ id }) => id === demo.stopAtGoal) : currentExperimentOf(experiments)
+  const { atUs = null, tasks = tasksOf([]), showList = defaultShowList(lab), demo, replaced = null } = options
+  const goal = demo ? lab.goals.find(({ id }) => id === demo.stopAtGoal) : currentTaskOf(tasks)
   const hasStory = Boolean(inputs.commands?.length)
   const opening = atUs === null && !hasStory && !demo ? goal : undefined
   const fixed = hasStory ? [] : lab.knobs.flatMap(({ name, inSandbox }) => (inSandbox ? [[name, inSandbox]] : []))
@@ -97,7 +91,7 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, options: Sandbo
     // A fault takes no time, so it can fall on the last instant of the set-up, which the timeline would leave out.
     ...initialHandsOnRun(scene, plan, stageRunAt(session, Math.max(0, setupEndUs - 1))),
     isAboutToPlay: demo !== undefined,
-    experiments,
+    tasks,
     showList,
     demo,
     selection: null,
@@ -111,8 +105,8 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, options: Sandbo
   return { ...state, work: new SharedWork(lookAhead(state)) }
 }
 
-export const openExperiment = (lab: Lab, goal: Goal): SandboxState =>
-  initialSandboxState(lab, {}, { experiments: { ...experimentsOf(lab.goals), index: lab.goals.indexOf(goal) } })
+export const openSandboxTask = (lab: Lab, goal: Goal): SandboxState =>
+  initialSandboxState(lab, {}, { tasks: { ...tasksOf(lab.goals), index: lab.goals.indexOf(goal) } })
 
 export const demoOfGallery = ({ title, about, lesson, goal }: GalleryDemo): SandboxDemo => ({
   title,
@@ -129,41 +123,38 @@ export const paused = (state: SandboxState): SandboxState => ({
 
 /** Opens another run of the same lab. Undo returns to this one, unless nothing has happened in it. */
 export const replaceRun = (state: SandboxState, inputs: RunInputs, options: SandboxOptions = {}): SandboxState => {
-  const { scene, experiments, showList, run, replaced } = state
+  const { scene, tasks, showList, run, replaced } = state
   const isWorthKeeping = run.session.commands.length > 0 || state.mode.kind === 'searching'
   return initialSandboxState(scene.baseline.lab, inputs, {
-    experiments,
+    tasks,
     showList,
     replaced: isWorthKeeping ? { ...paused(state), mode: NORMAL_SANDBOX_MODE } : replaced,
     ...options,
   })
 }
 
-export const turnExperiment = (state: SandboxState, step: 1 | -1): SandboxState => {
-  const { experiments, run } = state
-  const index = (experiments.index + step + experiments.goals.length) % experiments.goals.length
-  return replaceRun(state, { seed: run.session.seed }, { experiments: { ...experiments, index, tipsShown: 0 } })
+export const turnTask = (state: SandboxState, step: 1 | -1): SandboxState => {
+  const { tasks, run } = state
+  const index = (tasks.index + step + tasks.goals.length) % tasks.goals.length
+  return replaceRun(state, { seed: run.session.seed }, { tasks: { ...tasks, index, tipsShown: 0 } })
 }
 
 /** Undefined during a demo, which would earn the tick for the learner. */
 export const taskOf = ({ demo, scene }: SandboxState): Goal | undefined =>
   demo ? undefined : (scene.goal ?? undefined)
 
-export const withExperimentJudged = (state: SandboxState): SandboxState => {
+export const withTaskJudged = (state: SandboxState): SandboxState => {
   const goal = taskOf(state)
-  if (!goal || state.experiments.doneIds.includes(goal.id) || !isGoalReached(goal, state.run.session)) return state
-  return editState(state, ({ experiments }) => {
-    experiments.doneIds = [...state.experiments.doneIds, goal.id]
+  if (!goal || state.tasks.doneIds.includes(goal.id) || !isGoalReached(goal, state.run.session)) return state
+  return editState(state, ({ tasks }) => {
+    tasks.doneIds = [...state.tasks.doneIds, goal.id]
   })
 }
 
 /** Adds the progress events for the ticks that a transition has earned. */
-export const withTicksSaved = (
-  { experiments: before }: SandboxState,
-  transition: SandboxTransition,
-): SandboxTransition => {
-  const { experiments, run } = transition.state
-  const { savedAs: lesson, doneIds } = experiments
+export const withTicksSaved = ({ tasks: before }: SandboxState, transition: SandboxTransition): SandboxTransition => {
+  const { tasks, run } = transition.state
+  const { savedAs: lesson, doneIds } = tasks
   if (lesson === null) return transition
   const earned = doneIds.filter(id => !before.doneIds.includes(id))
   return {

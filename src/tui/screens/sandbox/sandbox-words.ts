@@ -26,11 +26,11 @@ import { blocksOf, listLines as faultListLines, sectionsOf } from '../hands-on/h
 import { isUnderWay, phaseOf } from '../hands-on/playing.ts'
 import { checklistLine, conditionMark, stepLines } from '../lesson/checklist.ts'
 import { words } from '../what-if/list-lines.ts'
-import { experimentTipOf } from './experiment-tips.ts'
-import { taskVerdictOf } from './experiment-ways.ts'
 import { menuItemsOf } from './menus.ts'
 import { type SandboxState, taskOf } from './sandbox-state.ts'
 import { describeSweep } from './sweep.ts'
+import { taskTipOf } from './task-tips.ts'
+import { taskVerdictOf } from './task-ways.ts'
 
 const nameOf = (session: LabSession, selection: SelectableMapItem): string => {
   const { lab } = session
@@ -122,7 +122,7 @@ const messagesOf = (state: SandboxState, theme: Theme): readonly Line[] => {
   const isQuiet = isUnderWay(state) || list !== null
   if (kind === 'solved') return text === '' || isQuiet ? [] : [words(text, 'ok')]
   const said = isQuiet ? null : demo && plan.acts.length === 0 ? demo.hint : text || adviceOf(state)
-  const tip = goal && experimentTipOf(state, goal)
+  const tip = goal && taskTipOf(state, goal)
   return [
     ...(said ? [[...(kind === 'lost' ? conditionMark(false, theme) : []), ...words(said, 'accent')]] : []),
     ...(tip ? [[...line('Tip: ', 'strong'), ...words(tip)]] : []),
@@ -141,14 +141,14 @@ const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Th
 ]
 
 const headOf = (state: SandboxState, columns: number, theme: Theme): Pick<GoalWords, 'heading' | 'steps' | 'runIn'> => {
-  const { experiments, demo, plan } = state
+  const { tasks, demo, plan } = state
   const { session } = state.run
   const goal = taskOf(state)
   if (goal === undefined) {
     const about = demo && plan.acts.length === 0 ? wrapToWidth(words(demo.about), columns) : []
     return { heading: wrapToWidth(words(demo?.title ?? 'Your experiment', 'title'), columns), steps: about, runIn: [] }
   }
-  const { goals, index, doneIds } = experiments
+  const { goals, index, doneIds } = tasks
   const isReached = isGoalReached(goal, session)
   // Steps that held at the win would look unmet under "Done earlier", and a tick for them might be untrue by now.
   const isPast = isReached && !goalPartStates(goal, session).every(({ holds }) => holds)
@@ -165,7 +165,7 @@ const headOf = (state: SandboxState, columns: number, theme: Theme): Pick<GoalWo
 }
 
 /** Whether a verdict fits at 80x24, with the task and some of the story. */
-export const hasRoomInExperiment = (state: SandboxState, verdict: string): boolean => {
+export const hasRoomInTask = (state: SandboxState, verdict: string): boolean => {
   const { proseColumns: columns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
   const { heading, steps } = headOf(state, columns, createTheme({ colour: false, unicode: true }))
   return [heading, steps, wrapToWidth(verdict, columns)].flat().length + MIN_ATTACK_STORY_ROWS <= rows

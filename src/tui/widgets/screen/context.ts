@@ -16,7 +16,7 @@ export interface SandboxMenuLab {
   readonly name: string
   readonly title: string
   readonly about: string
-  readonly experimentIds: readonly string[]
+  readonly taskIds: readonly string[]
 }
 
 /** What every screen may read besides its own state. */

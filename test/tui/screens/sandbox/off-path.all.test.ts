@@ -5,10 +5,10 @@ import { isRepair, repairOf } from '../../../../src/engine/lab/faults/fault-tabl
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { runLab } from '../../../../src/engine/lab/runner/run-lab.ts'
 import { runSeedBatch } from '../../../../src/engine/lab/sweep/lab-runs.ts'
-import { reportTaskOutcomes } from '../../../../src/tui/screens/sandbox/experiment-outcomes.ts'
 import { menuItemsOf } from '../../../../src/tui/screens/sandbox/menus.ts'
-import { openExperiment } from '../../../../src/tui/screens/sandbox/sandbox-state.ts'
-import { hasRoomInExperiment } from '../../../../src/tui/screens/sandbox/sandbox-words.ts'
+import { openSandboxTask } from '../../../../src/tui/screens/sandbox/sandbox-state.ts'
+import { hasRoomInTask } from '../../../../src/tui/screens/sandbox/sandbox-words.ts'
+import { reportTaskOutcomes } from '../../../../src/tui/screens/sandbox/task-outcomes.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { sampled } from '../../../support/course-sample.ts'
 import { sample } from '../../../support/sample.ts'
@@ -30,11 +30,11 @@ test.each(sampled.labs(course.sandboxLabs.map(({ name }) => name)))(
   name => {
     const lab = loadLabByName(course, name)
     for (const goal of sample(lab.goals, 1, name)) {
-      const state = openExperiment(lab, goal)
+      const state = openSandboxTask(lab, goal)
       const { groups, problems } = runToCompletion(reportTaskOutcomes(state, { limit: 100, seed: 1 }))
       expect(groups[0][0].verdict.kind, goal.id).toBe('solved')
       expect(problems, goal.id).toEqual([])
-      for (const [{ verdict }] of groups) expect(hasRoomInExperiment(state, verdict.text), verdict.text).toBe(true)
+      for (const [{ verdict }] of groups) expect(hasRoomInTask(state, verdict.text), verdict.text).toBe(true)
     }
   },
 )
@@ -81,7 +81,7 @@ test.each([
   ['server', 'once', 'w d i r'],
   ['log-shipping', 'silent-loss', 'g m d w'],
 ])('in %s, the experiment %s is not completed by "%s", which its explanation does not describe', (name, id, keys) => {
-  expect(play(name, id, keys).sandbox.experiments.doneIds).toEqual([])
+  expect(play(name, id, keys).sandbox.tasks.doneIds).toEqual([])
 })
 
 test('a lost experiment gives the cause and the way back, and still takes moves', () => {
@@ -92,7 +92,7 @@ test('a lost experiment gives the cause and the way back, and still takes moves'
 })
 
 test('the experiment merge of crdt is also completed when Bob adds first', () => {
-  expect(play('crdt', 'merge', 'p b w h space').sandbox.experiments.doneIds).toEqual(['merge'])
+  expect(play('crdt', 'merge', 'p b w h space').sandbox.tasks.doneIds).toEqual(['merge'])
 })
 
 test('a move that misses the goal of an experiment shows the remark that its author wrote', () => {
@@ -117,14 +117,14 @@ test.each(
     expect(trial.words).toContain(`Press ${key.replace('K', 'h')} to`)
     press(trial, [key]).play()
   }
-  expect(trial.sandbox.experiments.doneIds).toEqual(['new-leader'])
+  expect(trial.sandbox.tasks.doneIds).toEqual(['new-leader'])
 })
 
 test('the Raft sandbox asks for another kill if an old leader has survived the first', () => {
   const trial = play('raft', 'new-leader', 'i space k w').play()
   expect(trial.words).toContain('Press h to heal the network')
   expect(press(trial, ['h']).words).toContain('Press k, then enter, to kill the leader.')
-  expect(press(trial, ['k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
+  expect(press(trial, ['k', 'w']).play().sandbox.tasks.doneIds).toEqual(['new-leader'])
 })
 
 test.each(['i space k', 'i space x k', 'i w z space o k'])(
@@ -154,7 +154,7 @@ test.each(['b s w k b', 'w s'])('after %s, the advice on lag leads to an old val
     expect(trial.words).toContain(`Press ${key} to`)
     press(trial, [key])
   }
-  expect(press(trial, ['w', 's']).sandbox.experiments.doneIds).toEqual(['lag'])
+  expect(press(trial, ['w', 's']).sandbox.tasks.doneIds).toEqual(['lag'])
 })
 
 test('Bob is no longer drawn at n3 once he has been redirected', () => {
@@ -210,7 +210,7 @@ test.each(
 )('in %s, the experiment %s gives advice that works after %s', (name, id, keys, remark, way) => {
   const trial = play(name, id, keys)
   expect(trial.words).toContain(remark)
-  expect(press(trial, way.split(' ')).sandbox.experiments.doneIds).toEqual([id])
+  expect(press(trial, way.split(' ')).sandbox.tasks.doneIds).toEqual([id])
 })
 
 test.each(['merge', 'counter'])('the CRDT experiment %s stays lost when a replica dies', id => {
@@ -223,7 +223,7 @@ test.each(['x', 'g'])('the failures that %s causes are not credited to a pause o
   press(trial, ['z'])
   expect(trial.words).toContain('Is a pause enough?')
   expect(trial.words).not.toContain('✓ you only pause it')
-  expect(trial.sandbox.experiments.doneIds).toEqual([])
+  expect(trial.sandbox.tasks.doneIds).toEqual([])
 })
 
 test('the key that speeds a machine up is no move unless that is slow', () => {
@@ -329,7 +329,7 @@ test.each(
 )('in %s, following the last tip completes the experiment %s after the keys "%s"', (name, id, keys) => {
   const trial = play(name, id, `${keys} t t t`)
   const [tip] = trial.words.match(/Tip: Press .*?\./)
-  expect(pressAtStops(trial, keysIn(tip)).sandbox.experiments.doneIds, tip).toEqual([id])
+  expect(pressAtStops(trial, keysIn(tip)).sandbox.tasks.doneIds, tip).toEqual([id])
 })
 
 test('a switch that is turned after a request says that it acts from now on, and so does the sweep', () => {

@@ -23,13 +23,13 @@ test.each(sampled.labs(presetsOf(course.atlas()).map(({ lab }) => lab)).map(lab 
     expect(trial.rows[1].slice(0, 80)).toContain(leavesOut)
     expect(trial.words).toContain(question.say)
     for (const key of keysIn(question.tips.at(-1))) {
-      expect(trial.sandbox.experiments.doneIds).toEqual([])
+      expect(trial.sandbox.tasks.doneIds).toEqual([])
       const screen = trial.press(key).play().rows.slice(2).join('\n')
-      const isAnswered = trial.sandbox.experiments.doneIds.length > 0
+      const isAnswered = trial.sandbox.tasks.doneIds.length > 0
       if (WITHOUT_MAJORITY_LOG.test(id))
         expect(isAnswered ? stageOf(trial) : screen).not.toMatch(/term|no-op|majority|commit|follower|candidate|vote/)
     }
-    expect(trial.sandbox.experiments.doneIds, trial.rows.join('\n')).toEqual([question.id])
+    expect(trial.sandbox.tasks.doneIds, trial.rows.join('\n')).toEqual([question.id])
     expect(trial.words).toContain(question.why)
   },
 )
@@ -67,6 +67,6 @@ test('a node that makes up a quorum alone is drawn as a stand-in', () => {
 
 test("the atlas's own run earns no tick, and ! leads to the question", () => {
   const trial = new Trial(course).choose('systems').choose('redis-cluster').press('space').play()
-  expect(trial.sandbox.experiments.doneIds).toEqual([])
+  expect(trial.sandbox.tasks.doneIds).toEqual([])
   expect(trial.press('!').words).toMatch(/Try this Can a confirmed write be lost\?/)
 })

@@ -3,11 +3,11 @@ import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 import { isGoalReached } from '../../../engine/lab/tasks/goal-parts.ts'
 import { isUnderWay } from '../hands-on/playing.ts'
 import { describeRepeats } from '../lesson/tips.ts'
-import { wayOnOf } from './experiment-ways.ts'
 import { type SandboxState, taskOf } from './sandbox-state.ts'
+import { wayOnOf } from './task-ways.ts'
 
 /** The author's last tip names the keys from the task's opening. */
-const isOutdated = ({ experiments: { tipsShown }, scene, list, run }: SandboxState, goal: Goal): boolean => {
+const isOutdated = ({ tasks: { tipsShown }, scene, list, run }: SandboxState, goal: Goal): boolean => {
   const { commands, nowUs, lab, settings } = run.session
   const hasTurned = lab.knobs.some(({ name, initial }) => settings[name] !== (scene.baseline.settings[name] ?? initial))
   const hasMoved = commands.length > 0 || list !== null || nowUs !== scene.baseline.setupEndUs
@@ -15,7 +15,7 @@ const isOutdated = ({ experiments: { tipsShown }, scene, list, run }: SandboxSta
 }
 
 /** The search for the keys that replace the author's tip. Null if no tip needs one. */
-export const searchForExperimentTip = (state: SandboxState): SharedWork<readonly string[] | null> | null => {
+export const searchForTaskTip = (state: SandboxState): SharedWork<readonly string[] | null> | null => {
   const goal = taskOf(state)
   if (!goal || state.work || isUnderWay(state) || !isOutdated(state, goal)) return null
   return isGoalReached(goal, state.run.session) ? null : wayOnOf({ ...state, list: null })
@@ -30,10 +30,10 @@ const describePresses = (keys: readonly string[]): readonly string[] => {
   return [`${KEY_PHRASES[key] ?? key}${describeRepeats(count)}`, ...describePresses(keys.slice(count))]
 }
 
-export const experimentTipOf = (state: SandboxState, goal: Goal): string | undefined => {
-  const tip = goal.tips[state.experiments.tipsShown - 1]
+export const taskTipOf = (state: SandboxState, goal: Goal): string | undefined => {
+  const tip = goal.tips[state.tasks.tipsShown - 1]
   if (!isOutdated(state, goal)) return tip
-  const search = searchForExperimentTip(state)
+  const search = searchForTaskTip(state)
   if (search === null) return undefined
   const keys = search.result
   if (keys === undefined) return 'Looking for a way from here.'

@@ -10,6 +10,8 @@ import { type OutcomeReport, reportOf } from '../../../engine/player/outcomes/re
 import { randomSubstreamIdOf, sampleUniform } from '../../../engine/sim/random.ts'
 import { phaseOf } from '../hands-on/playing.ts'
 import { digitsOf } from '../what-if/list-lines.ts'
+import { switchesInSandbox } from './sandbox-scene.ts'
+import type { SandboxState } from './sandbox-state.ts'
 import {
   finishSolution,
   keysOfWay,
@@ -19,9 +21,7 @@ import {
   taskVerdictOf,
   turnKnobs,
   type Way,
-} from './experiment-ways.ts'
-import { switchesInSandbox } from './sandbox-scene.ts'
-import type { SandboxState } from './sandbox-state.ts'
+} from './task-ways.ts'
 
 /** What one action counts against the limit, because each simulates the run again from its start. */
 const COST_OF_ACTION = 10

@@ -11,7 +11,7 @@ import { keysIn, makeMoves, pressAtStops } from './keys.ts'
 beforeAll(shareRuns)
 
 const open = name => new Trial(course).choose('sandbox').choose(name)
-const doneIn = trial => trial.sandbox.experiments.doneIds
+const doneIn = trial => trial.sandbox.tasks.doneIds
 
 describe.each(sampled.labs(course.sandboxLabs.map(({ name }) => name)))('the sandbox %s', name => {
   const lab = loadLabByName(course, name)
@@ -83,7 +83,7 @@ test('esc closes the view of causes before it leaves the sandbox', () => {
 
 test('after the last experiment, a notice says that all are done', () => {
   const trial = open('server')
-  const notices = trial.sandbox.experiments.goals.map(
+  const notices = trial.sandbox.tasks.goals.map(
     ({ tips }) => pressAtStops(trial, keysIn(tips[2])).press('>').model.notice,
   )
   expect(notices).toEqual([null, null, expect.stringContaining('done every task')])
@@ -104,7 +104,7 @@ describe('the ticks of completed experiments', () => {
     const trial = makeMoves(open('raft'), 'k w')
     makeMoves(trial.press('> <'), 'k w')
     expect(trial.events).toMatchObject([{ kind: 'goal-reached', lesson: 'sandbox:raft', goal: 'new-leader' }])
-    expect(reopen(trial, 'raft').sandbox.experiments).toMatchObject({ doneIds: ['new-leader'], index: 1 })
+    expect(reopen(trial, 'raft').sandbox.tasks).toMatchObject({ doneIds: ['new-leader'], index: 1 })
     expect(doneIn(reopen(trial, 'quorum'))).toEqual([])
   })
 

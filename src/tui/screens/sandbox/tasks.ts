@@ -3,7 +3,7 @@ import type { Lab } from '../../../engine/lab/definition/lab.ts'
 import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 
 /** The things to try in a sandbox, which are goals of its lab. */
-export interface Experiments {
+export interface SandboxTasks {
   readonly goals: readonly Goal[]
   readonly index: number
   readonly doneIds: readonly string[]
@@ -12,7 +12,7 @@ export interface Experiments {
   readonly savedAs: string | null
 }
 
-export const experimentsOf = (goals: readonly Goal[]): Experiments => ({
+export const tasksOf = (goals: readonly Goal[]): SandboxTasks => ({
   goals,
   index: 0,
   doneIds: [],
@@ -20,12 +20,12 @@ export const experimentsOf = (goals: readonly Goal[]): Experiments => ({
   savedAs: null,
 })
 
-export const savedExperimentsOf = ({ id, goals }: Lab, progress: Progress): Experiments => {
+export const savedTasksOf = ({ id, goals }: Lab, progress: Progress): SandboxTasks => {
   const savedAs = sandboxPseudoLessonId(id)
   const reached = lessonProgress(progress, savedAs).goals
   const doneIds = goals.map(goal => goal.id).filter(goal => reached.has(goal))
   const firstOpen = goals.findIndex(goal => !reached.has(goal.id))
-  return { ...experimentsOf(goals), savedAs, doneIds, index: Math.max(0, firstOpen) }
+  return { ...tasksOf(goals), savedAs, doneIds, index: Math.max(0, firstOpen) }
 }
 
-export const currentExperimentOf = ({ goals, index }: Experiments): Goal | undefined => goals[index]
+export const currentTaskOf = ({ goals, index }: SandboxTasks): Goal | undefined => goals[index]
