@@ -49,7 +49,7 @@ const msOfMove = async ({ open, round }: (typeof RUNS)[number], nth: number): Pr
   }
   const { screen } = trial
   const hasMadeAll =
-    (screen.kind === 'hands-on' || screen.kind === 'sandbox') && screen.state.plan.acts.length === count
+    (screen.kind === 'experiment' || screen.kind === 'sandbox') && screen.state.plan.acts.length === count
   if (!hasMadeAll) throw new Error('some moves were refused')
   return sum(times.slice(-SAMPLE_MOVES)) / SAMPLE_MOVES
 }

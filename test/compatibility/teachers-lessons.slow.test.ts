@@ -184,7 +184,7 @@ describe("a teacher's lesson of 6d55a2ee", () => {
 
   it.each([
     ['on its page', 'p w r', 'lesson'],
-    ['in an experiment', 'k 3 p w r', 'hands-on'],
+    ['in an experiment', 'k 3 p w r', 'experiment'],
   ])('has its goal reached %s, with p for the cut that it showed as c', (_, keys, screen) => {
     const trial = played('bob-pays-too-little', keys)
     expect(trial.screen.kind).toBe(screen)

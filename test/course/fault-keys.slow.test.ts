@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { lessonsAndChapters } from '../../src/course/catalogue/course.ts'
 import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { displayNameOf } from '../../src/engine/lab/naming/names.ts'
-import { offersAt } from '../../src/tui/screens/hands-on/fault-list.ts'
-import { initialHandsOnState } from '../../src/tui/screens/hands-on/opening.ts'
-import { whyHandsOnIsClosed } from '../../src/tui/screens/lesson/fault-keys.ts'
+import { offersAt } from '../../src/tui/screens/experiment/fault-list.ts'
+import { initialExperimentState } from '../../src/tui/screens/experiment/opening.ts'
+import { whyExperimentIsClosed } from '../../src/tui/screens/lesson/fault-keys.ts'
 import { digitsOf } from '../../src/tui/screens/what-if/list-lines.ts'
 import { layoutOf } from '../../src/tui/widgets/screen/layout.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -19,10 +19,10 @@ describe('a list has no gaps in its digits, and omits no machine that the pictur
   const withRuns = pages.filter(({ page }) => !['predict', 'questions', 'puzzle'].includes(page.task.kind))
   it.each(sample(withRuns, 12))('$name', ({ id, page }) => {
     const { lesson, rows, model } = new Trial(bundledCourse).openPage(id, page.id)
-    if (whyHandsOnIsClosed(lesson) !== null) return
+    if (whyExperimentIsClosed(lesson) !== null) return
     const { session } = lesson.run
     const [kills, cuts] = [...'kp'].map(letter =>
-      runToCompletion(offersAt(initialHandsOnState(lesson), letter, session)),
+      runToCompletion(offersAt(initialExperimentState(lesson), letter, session)),
     )
     for (const offers of [kills, cuts]) expect(digitsOf(offers)).toEqual(offers.map((_, index) => index + 1))
     const picture = rows.slice(1, -2).map(row => row.slice(layoutOf(model.size).proseColumns + 2))

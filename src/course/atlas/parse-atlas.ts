@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import * as z from 'zod'
-import { handsOnSchema } from '../../engine/lab/definition/hands-on-schema.ts'
+import { experimentSchema } from '../../engine/lab/definition/experiment-schema.ts'
 import { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema, type RoleDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import { copiesPanelSchema } from '../../engine/lab/definition/panels/copies-schema.ts'
@@ -25,7 +25,7 @@ const tellingSchema = z.strictObject({
   words: labSchema.shape.words,
   story: labSchema.shape.story,
   /** Of a lab's `handsOn`. By default, the leader's name comes from `words`. */
-  handsOn: handsOnSchema.pick({ leader: true, hidesQuorum: true, after: true }).optional(),
+  handsOn: experimentSchema.pick({ leader: true, hidesQuorum: true, after: true }).optional(),
   /** Options of the panel `copies`. Without them, the protocol's default panel is drawn. */
   picture: copiesPanelSchema.omit({ kind: true, key: true }).optional(),
   /** Follows "Left out:", in one row of an 80-column screen. */

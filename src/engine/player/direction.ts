@@ -64,14 +64,14 @@ interface Prediction extends Staging {
 }
 
 /** The learner's experiment plays until things are at rest. `hands-on/rest.ts` finds out when that is. */
-interface HandsOn extends Staging {
-  readonly kind: 'hands-on'
+interface Experiment extends Staging {
+  readonly kind: 'experiment'
   /** In ascending order. The last is the moment of rest. */
   readonly stopsUs: readonly number[]
 }
 
 /** What a run is played for, which decides where it stops. */
-export type Direction = WatchedScene | FreePlay | Attempt | Test | Try | Prediction | HandsOn
+export type Direction = WatchedScene | FreePlay | Attempt | Test | Try | Prediction | Experiment
 
 /** Whether the run goes on after its goal is lost, for the sake of its final numbers. */
 export const playsPastLoss = ({ kind }: Direction): boolean => kind === 'try'

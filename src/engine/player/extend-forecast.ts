@@ -122,7 +122,7 @@ const simulateSlice = (forecast: Forecast, lookout: Lookout): LabSession => {
   const { direction, start, horizonUs } = forecast
   const lengthUs = horizonUs - start.nowUs
   const probeUs = Math.max(1, Math.ceil(lengthUs / PROBES))
-  const lastUs = direction.kind === 'hands-on' ? horizonUs : (start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs)
+  const lastUs = direction.kind === 'experiment' ? horizonUs : (start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs)
   let { ahead } = forecast
   const lastCount = ahead.eventCount + EVENTS_PER_SLICE
   const isAt = (event: TraceEvent, run: RunView): boolean => {

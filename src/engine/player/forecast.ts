@@ -81,7 +81,7 @@ export const lossTestOf = (direction: Direction, { commands }: LabSession): ((ru
  * of that time has passed, too little of it might be left to show an effect, so the run gets its whole length again.
  */
 const horizonUsOf = ({ lab, nowUs, untilUs, moves }: LabSession, direction: Direction): number => {
-  if (direction.kind === 'hands-on') return direction.stopsUs.find(us => us > nowUs) ?? nowUs
+  if (direction.kind === 'experiment') return direction.stopsUs.find(us => us > nowUs) ?? nowUs
   const lengthUs = Math.max(lab.untilUs, ...goalsOf(direction).map(({ solution }) => solution.untilUs))
   const playsAsWritten = moves.length === 0 && nowUs <= lengthUs / 2
   return untilUs ?? (playsAsWritten ? lengthUs : Math.max(nowUs, moves.at(-1)?.atUs ?? 0) + lengthUs)

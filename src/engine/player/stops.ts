@@ -79,7 +79,7 @@ export const namedMomentOf = ({ direction, firstMet, truth }: Forecast): Moment 
 /** Where the run ends if the learner makes no move. */
 export const finalMomentOf = memoizeWeakly((forecast: Forecast): Moment | null => {
   const { end, ahead, direction, firstMet, minUs } = forecast
-  if (end !== 'horizon' || direction.kind === 'prediction' || direction.kind === 'hands-on')
+  if (end !== 'horizon' || direction.kind === 'prediction' || direction.kind === 'experiment')
     return namedMomentOf(forecast) ?? momentOf(ahead)
   const judgedGoals = direction.kind === 'try' || direction.kind === 'test' ? direction.goals : []
   if (ahead.ended && judgedGoals.length > 0) return momentOf(ahead)

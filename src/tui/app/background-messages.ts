@@ -91,7 +91,7 @@ const onCourseChanged = (model: AppModel, { course, labs, lessons }: AppMessageO
   })
   // An open experiment is closed, because its actions may not fit the new lab.
   const screens = withWhatIf.screens
-    .filter(({ kind }) => kind !== 'hands-on')
+    .filter(({ kind }) => kind !== 'experiment')
     .map(screen => (screen.kind === 'what-if-pages' ? withReloadedPages(screen, lessons) : screen))
   return {
     ...updateScreen({ ...model, screens: [model.screens[0], ...screens.slice(1)] }, 'lesson', reload),

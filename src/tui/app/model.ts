@@ -6,7 +6,7 @@ import type { DesignState } from '../screens/design/design-state.ts'
 import type { OwnDesignState } from '../screens/design/own-design-state.ts'
 import type { ExerciseState } from '../screens/exercise/exercise-state.ts'
 import type { ExistingSolutionPromptState } from '../screens/existing-solution/existing-solution.ts'
-import type { HandsOnState } from '../screens/hands-on/hands-on-state.ts'
+import type { ExperimentState } from '../screens/experiment/experiment-state.ts'
 import type { MenuState } from '../screens/home/menus.ts'
 import type { IncidentState } from '../screens/incident/incident-state.ts'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
@@ -33,7 +33,7 @@ export interface StateByScreen {
   readonly help: HelpState
   readonly lesson: LessonState
   /** An experiment is always directly above its lesson in the stack. */
-  readonly 'hands-on': HandsOnState
+  readonly experiment: ExperimentState
   readonly sandbox: SandboxState
   readonly 'what-if': WhatIfState
   readonly incident: IncidentState
@@ -69,7 +69,7 @@ export interface AppModel extends ScreenContext {
    */
   readonly lastLesson: LessonState | null
   /** The experiment that the learner left last, which redo opens again. */
-  readonly leftExperiment?: HandsOnState
+  readonly leftExperiment?: ExperimentState
   readonly suspendedSandboxes: { readonly [labId: string]: SandboxState }
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
   /** Null while the share dialogue is closed. */
@@ -153,7 +153,9 @@ export const pushScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [home, ...others] = model.screens
   const stays = (other: AppScreen): boolean => other.kind !== screen.kind || (isLookUp(screen) && !isLookUp(other))
   // An experiment is removed together with the lesson below it.
-  const kept = others.filter((other, index) => stays(other) && (other.kind !== 'hands-on' || stays(others[index - 1]!)))
+  const kept = others.filter(
+    (other, index) => stays(other) && (other.kind !== 'experiment' || stays(others[index - 1]!)),
+  )
   return { ...model, screens: [home, ...kept, screen] }
 }
 
@@ -187,7 +189,7 @@ export const withWorkshopRole = (model: AppModel, role: WorkshopRole, joinComman
 export const menuOriginOf = ({ screens }: AppModel): LessonState | null => pageOfScreen(screens.at(-2))
 
 export const pageOfScreen = (screen: AppScreen | undefined): LessonState | null =>
-  screen?.kind === 'lesson' ? screen.state : screen?.kind === 'hands-on' ? screen.state.page : null
+  screen?.kind === 'lesson' ? screen.state : screen?.kind === 'experiment' ? screen.state.page : null
 
 /**
  * Work that continues for as long as a screen needs it. It restarts whenever an update replaces the `job` object

@@ -28,7 +28,7 @@ const press = (model: AppModel, id: string): AppModel => playToStop(updateApp(mo
 /** A script names a lab's own fault by its letter alone. If that letter has opened a list, this chooses the row. */
 const chooseOwnMove = (model: AppModel): AppModel => {
   const screen = currentScreen(model)
-  if (screen.kind === 'hands-on' && screen.state.list) {
+  if (screen.kind === 'experiment' && screen.state.list) {
     const { offers, cursor } = screen.state.list
     return offers[cursor]?.move === undefined ? model : press(model, 'enter')
   }

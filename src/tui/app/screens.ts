@@ -7,7 +7,7 @@ import { menuDefinition } from '../screens/home/menu-definition.tsx'
 import type { MenuState } from '../screens/home/menus.ts'
 import { incidentDefinition } from '../screens/incident/incident-definition.tsx'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
-import { handsOnDefinition } from '../screens/lesson/screen/hands-on-definition.tsx'
+import { experimentDefinition } from '../screens/lesson/screen/experiment-definition.tsx'
 import { lessonDefinition } from '../screens/lesson/screen/lesson-definition.tsx'
 import { progressDefinition } from '../screens/progress/progress-screen.tsx'
 import { quizDefinition } from '../screens/quiz/quiz-definition.tsx'
@@ -24,7 +24,7 @@ import { helpDefinition } from '../widgets/screen/help-screen.tsx'
 import type { ScreenTransition } from '../widgets/screen/transition.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
-import { applyHandsOnTransition, openHandsOnFrom } from './hands-on-transitions.ts'
+import { applyExperimentTransition, openExperimentFrom } from './experiment-transitions.ts'
 import { applyIncidentTransition } from './incident-transitions.ts'
 import { applyExerciseTransition, applyLessonTransition, openOfferedExercise } from './lesson-transitions.ts'
 import { applyMenuTransition } from './menu-choices.ts'
@@ -73,13 +73,13 @@ const asPractice =
 const openLesson: Opener<LessonState> = (model, state) => {
   const screen = custom(lessonDefinition, applyLessonTransition)(model, state)
   const onKey = (key: PressedKey): AppUpdateResult =>
-    openOfferedExercise(model, state, key) ?? openHandsOnFrom(model, state, key) ?? screen.onKey(key)
+    openOfferedExercise(model, state, key) ?? openExperimentFrom(model, state, key) ?? screen.onKey(key)
   return { ...screen, onKey }
 }
 
 const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Kind]> } = {
   lesson: openLesson,
-  'hands-on': custom(handsOnDefinition, applyHandsOnTransition),
+  experiment: custom(experimentDefinition, applyExperimentTransition),
   sandbox: custom(sandboxDefinition, applySandboxTransition),
   progress: custom(progressDefinition, applyProgressTransition),
   incident: asPractice(custom(incidentDefinition, applyIncidentTransition)),

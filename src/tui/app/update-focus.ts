@@ -13,7 +13,7 @@ const cuesOf = (model: AppModel): FocusCues & { readonly isPlaying: boolean } =>
 /** Whether the learner has chosen the page's own move in a list of faults, which closes the experiment. */
 const hasMovedFromList = (before: AppModel, next: AppModel): boolean => {
   const [from, to] = [currentScreen(before), currentScreen(next)]
-  if (from.kind !== 'hands-on' || to.kind !== 'lesson') return false
+  if (from.kind !== 'experiment' || to.kind !== 'lesson') return false
   return from.state.list !== null && to.state.run.session !== from.state.page.run.session
 }
 

@@ -314,7 +314,7 @@ const offerKeyToGlobalActions = (model: AppModel, { action }: PressedKey): AppUp
   if (action === 'what-if' && screen.kind === 'lesson' && unplayedPredictionOf(screen.state))
     return [{ ...model, notice: `${whyWhatIfIsClosed(screen.state)} If you meant 1, hold shift.` }, []]
   // A what-if and an experiment handle & themselves.
-  if (action === 'what-if' && screen.kind !== 'what-if' && screen.kind !== 'hands-on')
+  if (action === 'what-if' && screen.kind !== 'what-if' && screen.kind !== 'experiment')
     return [openWhatIfFrom(model), []]
   const { handlesTab, handlesEscape } = definitionOf(model).keys
   const tabbed = action === 'next-mode' && !handlesTab?.() ? withNextView(model) : null

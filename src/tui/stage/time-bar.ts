@@ -15,7 +15,7 @@ export const describePlayback = (run: StageRun): string | null => {
 }
 
 const endUsOf = (run: StageRun): number => {
-  if (run.direction.kind === 'hands-on') return Math.max(run.session.nowUs, ...run.direction.stopsUs)
+  if (run.direction.kind === 'experiment') return Math.max(run.session.nowUs, ...run.direction.stopsUs)
   const forecast = currentForecastOf(run)
   const finalUs = forecast?.end ? (finalMomentOf(forecast)?.us ?? 0) : 0
   return Math.max(run.session.nowUs, finalUs, (run.story.at(-1)?.end ?? run.story.at(-1))?.atUs ?? 0)

@@ -73,7 +73,7 @@ export type KeyScope =
   | 'exercise'
   | 'question'
   | 'quiz'
-  | 'hands-on'
+  | 'experiment'
   | 'experiment'
   | 'attack'
   | 'what-if'
@@ -128,21 +128,21 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', '!', 'restart', 'start this run again'),
   bind('lab', 'y', 'share', 'share this run'),
   bind('lab', '.', 'toggle-verbose', 'background messages on/off'),
-  bind('hands-on', 'space', 'toggle-playback', 'play, pause, or let time pass'),
-  bind('hands-on', 'up', 'up', 'choose a row'),
-  bind('hands-on', 'down', 'down', 'choose a row'),
-  bind('hands-on', 'left', 'left', 'earlier or later, or a switch'),
-  bind('hands-on', 'right', 'right', 'earlier or later, or a switch'),
-  ...list('hands-on', 'home end', "the story's start or end"),
-  bind('hands-on', 'u', 'undo', 'undo or redo'),
-  bind('hands-on', 'U', 'redo', 'undo or redo'),
+  bind('experiment', 'space', 'toggle-playback', 'play, pause, or let time pass'),
+  bind('experiment', 'up', 'up', 'choose a row'),
+  bind('experiment', 'down', 'down', 'choose a row'),
+  bind('experiment', 'left', 'left', 'earlier or later, or a switch'),
+  bind('experiment', 'right', 'right', 'earlier or later, or a switch'),
+  ...list('experiment', 'home end', "the story's start or end"),
+  bind('experiment', 'u', 'undo', 'undo or redo'),
+  bind('experiment', 'U', 'redo', 'undo or redo'),
   bind('experiment', '!', 'restart', 'replay with your faults in place'),
   bind('attack', '!', 'restart', 'start this run again'),
   bind('attack', 't', 'tip', 'a tip for the goal'),
-  bind('hands-on', '&', 'what-if', 'what if? Change one thing'),
-  bind('hands-on', 'y', 'share', 'share this run'),
-  bind('hands-on', '+ =', 'faster', 'faster or slower'),
-  bind('hands-on', '-', 'slower', 'faster or slower'),
+  bind('experiment', '&', 'what-if', 'what if? Change one thing'),
+  bind('experiment', 'y', 'share', 'share this run'),
+  bind('experiment', '+ =', 'faster', 'faster or slower'),
+  bind('experiment', '-', 'slower', 'faster or slower'),
   bind('what-if', 'up', 'up', 'choose'),
   bind('what-if', 'down', 'down', 'choose'),
   bind('what-if', 'left', 'left', 'change the row, or step'),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { attackVerdictOf } from '../../../src/tui/screens/hands-on/act.ts'
+import { attackVerdictOf } from '../../../src/tui/screens/experiment/act.ts'
 import { exploreAttacks } from '../../../src/tui/screens/lesson/check/explore-attacks.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sweepSize } from '../../support/sample.ts'

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { initialHandsOnState } from '../../../src/tui/screens/hands-on/opening.ts'
-import { choicesOf, press, startWalk, take } from '../../../src/tui/screens/hands-on/walk.ts'
-import { whyHandsOnIsClosed } from '../../../src/tui/screens/lesson/fault-keys.ts'
+import { initialExperimentState } from '../../../src/tui/screens/experiment/opening.ts'
+import { choicesOf, press, startWalk, take } from '../../../src/tui/screens/experiment/walk.ts'
+import { whyExperimentIsClosed } from '../../../src/tui/screens/lesson/fault-keys.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sweepSize } from '../../support/sample.ts'
 import { Trial } from '../../tui/app/trial.ts'
-import { openForExperiment } from '../../tui/screens/hands-on/open-pages.ts'
+import { openForExperiment } from '../../tui/screens/experiment/open-pages.ts'
 import { solveByKeys } from '../../tui/screens/lesson/solve-by-keys.ts'
 
 export const openPage = (chapter, pageId, { solved = false } = {}) => {
@@ -15,8 +15,9 @@ export const openPage = (chapter, pageId, { solved = false } = {}) => {
   const isOpen = openForExperiment(trial, chapter, index)
   // A page on which the learner is a machine opens for experiments after its verdict.
   if (solved || trial.lesson.task.kind === 'routine') solveByKeys(trial)
-  if (!isOpen && whyHandsOnIsClosed(trial.lesson) !== null) throw new Error(`${chapter} has no page ${pageId} to break`)
-  return startWalk(initialHandsOnState(trial.lesson))
+  if (!isOpen && whyExperimentIsClosed(trial.lesson) !== null)
+    throw new Error(`${chapter} has no page ${pageId} to break`)
+  return startWalk(initialExperimentState(trial.lesson))
 }
 
 export const pressed = (walk, keys) => keys.split(' ').reduce((from, key) => runToCompletion(press(from, key)), walk)

@@ -56,7 +56,7 @@ test('long words take the third column, and the picture stays in place for the a
   const column = columnOf(trial, 'DNS says')
   expect(column).toBeGreaterThan(90)
   expect(columnOf(trial.press('1').play(), 'DNS says')).toBe(column)
-  expect(trial.press('k').screen.kind).toBe('hands-on')
+  expect(trial.press('k').screen.kind).toBe('experiment')
   expect(columnOf(trial, 'DNS says')).toBe(column)
 })
 

@@ -24,7 +24,7 @@ import { loadMistakes, loadQuestion, loadTrackRecap } from '../../../src/tui/app
 import { type AppModel, type AppScreen, createAppModel, currentScreen } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/open-route.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
-import { isAttack } from '../../../src/tui/screens/hands-on/hands-on-state.ts'
+import { isAttack } from '../../../src/tui/screens/experiment/experiment-state.ts'
 import type { LessonState } from '../../../src/tui/screens/lesson/lesson-state.ts'
 import type { SandboxState } from '../../../src/tui/screens/sandbox/sandbox-state.ts'
 import type { Size } from '../../../src/tui/terminal/size.ts'
@@ -177,7 +177,7 @@ export class Trial {
   /** During an attack, the page with the run that is on the screen. */
   get lesson(): LessonState {
     const { screen } = this
-    if (screen.kind === 'hands-on' && isAttack(screen.state))
+    if (screen.kind === 'experiment' && isAttack(screen.state))
       return { ...screen.state.page, run: screen.state.run, chosenRow: screen.state.chosenRow }
     if (screen.kind !== 'lesson') throw new Error(`the screen is ${screen.kind}, not a lesson`)
     return screen.state

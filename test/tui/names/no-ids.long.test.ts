@@ -40,7 +40,7 @@ function* screensOf(lesson): Generator<readonly string[]> {
       const trial = new Trial(course).openLesson(lesson.id, index + 1)
       for (const step of steps) {
         for (const key of step.split(' ').filter(Boolean)) playQuickly(trial.press(key))
-        if (!['lesson', 'hands-on', 'what-if'].includes(trial.screen.kind)) break
+        if (!['lesson', 'experiment', 'what-if'].includes(trial.screen.kind)) break
         yield trial.rows
         yield screenText({ ...trial.model, theme: readerTheme })
       }

@@ -3,7 +3,7 @@ import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModelName } from '../..
 import type { Json } from '../../kernel/json.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { defaultLocalLink, labDefaults, nodeDefaults } from './defaults.ts'
-import { handsOnSchema } from './hands-on-schema.ts'
+import { experimentSchema } from './experiment-schema.ts'
 import { createDurationDistributionSchema, linkPropertiesSchema, linksSchema, networkSchema } from './network-schema.ts'
 import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
@@ -346,7 +346,7 @@ export const labSchema = z.strictObject({
     .record(z.string(), questionListSchema)
     .exactOptional()
     .describe('[What-if questions](writing-what-ifs.md#questions), by the id of their page.'),
-  handsOn: handsOnSchema
+  handsOn: experimentSchema
     .exactOptional()
     .describe('[What an experiment cannot work out by itself](writing-what-ifs.md#experiments).'),
   claims: z.array(claimSchema).exactOptional().describe('What the lesson says about runs; the tests check it.'),

@@ -30,7 +30,7 @@ import { labelsOfChoices, withOperatedMachines } from './resolve-machine.ts'
 import { resolveNetwork } from './resolve-network.ts'
 import { resolvePrices } from './resolve-prices.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
-import { validateHandsOn } from './validate-hands-on.ts'
+import { validateExperiment } from './validate-experiment.ts'
 import { validateMachines } from './validate-machines.ts'
 
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
@@ -189,7 +189,7 @@ const labNamesOf = (
 const validateLazyParts = (lab: Lab): void => {
   panelDataSourcesOf(lab)
   namedResultsOf(lab)
-  validateHandsOn(lab)
+  validateExperiment(lab)
   validateMachines(lab)
 }
 

@@ -9,7 +9,7 @@ import { momentToStrike } from '../../lab/what-if/offers/moments.ts'
 import type { Action, Subject } from '../../lab/what-if/offers/offer.ts'
 import { amountParameter, typicalMsOf } from '../../lab/what-if/offers/parameters.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
-import { type Drop, dropsOf } from '../hands-on/drops.ts'
+import { type Drop, dropsOf } from '../experiment/drops.ts'
 
 type Fate = Extract<Command, { verb: 'message' }>['do']
 

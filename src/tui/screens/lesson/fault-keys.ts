@@ -7,7 +7,7 @@ import { faultLetterOf, faultsUnder, screenLettersOf } from '../../../engine/lab
 import type { Goal } from '../../../engine/lab/definition/tasks.ts'
 import type { RunView } from '../../../engine/lab/run/run-view.ts'
 import { unmetGoalsOf } from '../../../engine/player/direction.ts'
-import { hasSomethingToRepair } from '../../../engine/player/hands-on/own-move.ts'
+import { hasSomethingToRepair } from '../../../engine/player/experiment/own-move.ts'
 import { isPlaying } from '../../../engine/player/playback-state.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
@@ -47,7 +47,7 @@ const hasRun = (page: LessonState): boolean =>
   !page.opening && (hasRunToChange(page) || (currentPageOf(page).jumpToCondition !== null && hasStory(page)))
 
 /** Null if the learner can experiment with the page's run. */
-export const whyHandsOnIsClosed = (page: LessonState): string | null => {
+export const whyExperimentIsClosed = (page: LessonState): string | null => {
   if (unplayedPredictionOf(page)) return 'Answer first. Then you can break things.'
   if (!hasRun(page)) return whyRunIsHidden(page) ?? 'This page has no running machines to break.'
   return isPuzzleUnsolved(page)
@@ -81,7 +81,7 @@ export const ownFaultsOf = (page: LessonState, letter: FaultLetter, run: RunView
   // What the page's own repairs do not reach can still be healed.
   const needsWholeList =
     letter === 'h' &&
-    whyHandsOnIsClosed(page) === null &&
+    whyExperimentIsClosed(page) === null &&
     !isPlaying(page.run) &&
     !faults.some(key => hasSomethingToRepair(key, run))
   return awaitsMoves(page, faults) && !needsWholeList ? faults : []
@@ -100,7 +100,7 @@ export const hintOfFaultKey = (key: FaultLetter, place: 'footer' | 'help'): KeyH
 
 /** The fault keys that work now, without those that are named among the page's own keys. */
 export const faultHintsOf = (page: LessonState, place: 'footer' | 'help' = 'footer'): readonly KeyHint[] => {
-  if (whyHandsOnIsClosed(page) !== null || page.task.kind === 'questions') return []
+  if (whyExperimentIsClosed(page) !== null || page.task.kind === 'questions') return []
   const named = screenLettersOf(page.run.session.lab, keysInPicture(page))
   return FAULT_LETTERS.filter(key => !named.includes(key)).map(key => hintOfFaultKey(key, place))
 }

@@ -5,12 +5,12 @@ import { areShallowEqual, memoizeLast } from '../../../engine/kernel/memoize-las
 import { FAULT_LETTERS } from '../../../engine/lab/definition/fault-letter.ts'
 import { withConditionsOfAnyRun } from '../../../engine/lab/definition/resolve-tasks.ts'
 import type { Goal } from '../../../engine/lab/definition/tasks.ts'
-import { peopleOf } from '../../../engine/player/hands-on/people.ts'
-import type { PersonKey, Scene } from '../../../engine/player/hands-on/plan.ts'
+import { peopleOf } from '../../../engine/player/experiment/people.ts'
+import type { PersonKey, Scene } from '../../../engine/player/experiment/plan.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { EXERCISE_LETTERS } from './exercise-offer.ts'
-import { faultGoalOf, isFaultKey, whyHandsOnIsClosed } from './fault-keys.ts'
+import { faultGoalOf, isFaultKey, whyExperimentIsClosed } from './fault-keys.ts'
 import type { LessonState } from './lesson-state.ts'
 import { offeredScreenLettersOf } from './lesson-state.ts'
 import { openGoalOf } from './tasks/goal.ts'
@@ -64,7 +64,7 @@ export const sceneOfPage = memoizeLast(createScene, ([a], [b]) => areShallowEqua
 
 /** Beside an open goal, further keys would look like its moves, which they are only if it takes faults. */
 export const peopleOnPage = (page: LessonState): readonly PersonKey[] =>
-  whyHandsOnIsClosed(page) === null && (faultGoalOf(page) || kindOf(page).isFinished(page))
+  whyExperimentIsClosed(page) === null && (faultGoalOf(page) || kindOf(page).isFinished(page))
     ? sceneOfPage(page).people
     : []
 
@@ -74,5 +74,5 @@ export const hintOfPerson = ({ key, label }: PersonKey): KeyHint => ({ key, labe
 export const peopleAmongMoves = (page: LessonState): readonly KeyHint[] =>
   faultGoalOf(page) ? peopleOnPage(page).map(hintOfPerson) : []
 
-export const isHandsOnKey = (page: LessonState, id: string): boolean =>
+export const isExperimentKey = (page: LessonState, id: string): boolean =>
   isFaultKey(page, id) || (id.length === 1 && peopleOnPage(page).some(({ key }) => key === id))

@@ -10,7 +10,7 @@ import type { LabSweepRequest } from '../../../engine/lab/sweep/lab-runs.ts'
 import { isKnobCommand } from '../../../engine/player/lab-keys.ts'
 import { type StageRun, stageRunWithSession } from '../../../engine/player/stage-run.ts'
 import { editState } from '../../widgets/edit-state.ts'
-import type { HandsOnRun } from '../hands-on/hands-on-state.ts'
+import type { ExperimentRun } from '../experiment/experiment-state.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
@@ -61,7 +61,7 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 /** A rough choice, meant to be so short that a request is sent before the previous one has reached every node. */
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
-const prepareSeedSweep = (state: HandsOnRun): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
+const prepareSeedSweep = (state: ExperimentRun): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = state.run.session
   const seedSweep = { ...createSweepMode(state).sweep, count: SEEDS_TO_TRY }
   const sendsRequest = (command: Command): boolean =>
@@ -94,7 +94,7 @@ const requestsForModelChecker = ({ commands }: LabSession): readonly ScheduledCo
     command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
   )
 
-export const createSearchMode = (index: number, state: HandsOnRun): SandboxSearchMode & { kind: 'searching' } => ({
+export const createSearchMode = (index: number, state: ExperimentRun): SandboxSearchMode & { kind: 'searching' } => ({
   kind: 'searching',
   status: 'Trying other random delays.',
   job: {

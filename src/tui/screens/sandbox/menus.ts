@@ -3,7 +3,7 @@ import { screenLetterOf, scriptLetterOf } from '../../../engine/lab/definition/s
 import { possibleFindingsOf } from '../../../engine/lab/run/possible-findings.ts'
 import { commandMenuItemsFor } from '../../../engine/lab/session/command-menu.ts'
 import { FINDING_PHRASES } from '../../../engine/lab/story/default-sentences.ts'
-import type { Scene } from '../../../engine/player/hands-on/plan.ts'
+import type { Scene } from '../../../engine/player/experiment/plan.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { type KeyAction, keyActionOf } from '../../widgets/keymap.ts'
 import { type ListItem, numbered } from '../../widgets/prose/list.ts'

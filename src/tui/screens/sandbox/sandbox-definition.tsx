@@ -2,7 +2,7 @@ import { faultLetterOf, scriptLetterOf } from '../../../engine/lab/definition/sc
 import { labKeysInHelp } from '../../stage/lab-key-hints.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { type Define, helpOfScreenWith, isAbovePanel, type ScreenHelp } from '../../widgets/screen/definition.ts'
-import { isHandsOnComputing, isUnderWay } from '../hands-on/playing.ts'
+import { isExperimentComputing, isUnderWay } from '../experiment/playing.ts'
 import { faultHintsFor } from './menus.ts'
 import { isKeyBoundInSandbox, onSandboxKey, tickSandbox } from './sandbox-keys.ts'
 import { SandboxScreen } from './sandbox-screen.tsx'
@@ -35,7 +35,7 @@ export const sandboxDefinition: Define<SandboxState, SandboxTransition> = (state
   ticking: {
     onTick: elapsedMs => withTicksSaved(state, tickSandbox(state, elapsedMs)),
     isPlaying: () => isUnderWay(state),
-    isComputing: () => isHandsOnComputing(state),
+    isComputing: () => isExperimentComputing(state),
     run: state.run,
     search: () => searchForTaskTip(state),
   },

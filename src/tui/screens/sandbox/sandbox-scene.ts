@@ -5,8 +5,8 @@ import { isRepair } from '../../../engine/lab/faults/fault-table.ts'
 import type { RunInputs } from '../../../engine/lab/run/run-state.ts'
 import type { RunView } from '../../../engine/lab/run/run-view.ts'
 import { timedKeyPressesIn } from '../../../engine/lab/tasks/puzzle.ts'
-import type { Scene } from '../../../engine/player/hands-on/plan.ts'
-import { SANDBOX_STEP_US } from '../../../engine/player/hands-on/rest.ts'
+import type { Scene } from '../../../engine/player/experiment/plan.ts'
+import { SANDBOX_STEP_US } from '../../../engine/player/experiment/rest.ts'
 import { setupEndUsOf } from '../../../engine/player/stage-run.ts'
 
 const OFFERED_KEYS = 5

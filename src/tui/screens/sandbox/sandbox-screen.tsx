@@ -14,8 +14,8 @@ import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
 import { stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
 import { progressGlyphsOf } from '../../widgets/screen/progress-marks.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
-import { describeRewind, listHintsOf } from '../hands-on/hands-on-words.ts'
-import { isUnderWay, phaseOf } from '../hands-on/playing.ts'
+import { describeRewind, listHintsOf } from '../experiment/experiment-words.ts'
+import { isUnderWay, phaseOf } from '../experiment/playing.ts'
 import { faultHintsFor, menuItemsOf } from './menus.ts'
 import {
   keptRowsOf,

@@ -18,9 +18,9 @@ import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { hintLine, type KeyHint } from '../../widgets/screen/keys.tsx'
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import { stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
-import { type HandsOnView, layOutHandsOn } from '../hands-on/hands-on-layout.ts'
-import { statusOfRun } from '../hands-on/hands-on-status.ts'
-import { phaseOf } from '../hands-on/playing.ts'
+import { type ExperimentView, layOutExperiment } from '../experiment/experiment-layout.ts'
+import { statusOfRun } from '../experiment/experiment-status.ts'
+import { phaseOf } from '../experiment/playing.ts'
 import { packRows } from '../lesson/draw-controls.ts'
 import type { PageStage } from '../lesson/page-stage.ts'
 import { words } from '../what-if/list-lines.ts'
@@ -127,10 +127,10 @@ export const leavesOutOf = ({ scene }: SandboxState, { size }: ScreenContext) =>
 }
 
 export const sandboxViewOf = memoizeLast(
-  (state: SandboxState, context: ScreenContext): HandsOnView => {
+  (state: SandboxState, context: ScreenContext): ExperimentView => {
     const { text, isSubtitle } = leavesOutOf(state, context)
     const stage = stageOf(state)
-    return layOutHandsOn(
+    return layOutExperiment(
       state,
       {
         stage,
@@ -146,7 +146,7 @@ export const sandboxViewOf = memoizeLast(
 )
 
 /** How many rows of the panes a notice must not cover. */
-export const keptRowsOf = ({ head, text, drawStage }: HandsOnView, context: ScreenContext): number =>
+export const keptRowsOf = ({ head, text, drawStage }: ExperimentView, context: ScreenContext): number =>
   Math.max(
     text.isHidden ? 0 : countUsedRows([...head, ...wordsInView(text, context)]),
     countUsedRows(drawStage(stageTopOf(text, context))),

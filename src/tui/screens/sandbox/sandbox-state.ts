@@ -7,16 +7,16 @@ import type { RunInputs } from '../../../engine/lab/run/run-state.ts'
 import type { SelectableMapItem } from '../../../engine/lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../../engine/lab/story/background-traffic.ts'
 import { isGoalReached } from '../../../engine/lab/tasks/goal-parts.ts'
-import { startSession } from '../../../engine/player/hands-on/plan.ts'
+import { startSession } from '../../../engine/player/experiment/plan.ts'
 import { type DrawableRun, pauseStageRun, stageRunAt } from '../../../engine/player/stage-run.ts'
 import { defaultShowList } from '../../stage/requested-sections.ts'
 import type { StageMode } from '../../stage/tab-cycle.ts'
 import { editState } from '../../widgets/edit-state.ts'
 import { keyActionOf } from '../../widgets/keymap.ts'
 import type { ListCursor } from '../../widgets/prose/list.ts'
-import type { HandsOnRun, RunTransition } from '../hands-on/hands-on-state.ts'
-import { initialHandsOnRun } from '../hands-on/opening.ts'
-import { withStops } from '../hands-on/playing.ts'
+import type { ExperimentRun, RunTransition } from '../experiment/experiment-state.ts'
+import { initialExperimentRun } from '../experiment/opening.ts'
+import { withStops } from '../experiment/playing.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
 import { openingUsOf, sceneOfSandbox } from './sandbox-scene.ts'
 import type { SandboxSweepMode } from './sweep.ts'
@@ -50,7 +50,7 @@ interface Setting {
 }
 
 /** A sandbox is a lab without a lesson, in which any fault can be injected. */
-export interface SandboxState extends HandsOnRun, Setting {
+export interface SandboxState extends ExperimentRun, Setting {
   readonly selection: SelectableMapItem | null
   readonly cursor: ListCursor
   readonly mode: SandboxMode
@@ -89,7 +89,7 @@ export const initialSandboxState = (lab: Lab, inputs: RunInputs, options: Sandbo
   const session = startSession(scene, plan).advanceTo(atUs ?? setupEndUs)
   const state: SandboxState = {
     // A fault takes no time, so it can fall on the last instant of the set-up, which the timeline would leave out.
-    ...initialHandsOnRun(scene, plan, stageRunAt(session, Math.max(0, setupEndUs - 1))),
+    ...initialExperimentRun(scene, plan, stageRunAt(session, Math.max(0, setupEndUs - 1))),
     isAboutToPlay: demo !== undefined,
     tasks,
     showList,

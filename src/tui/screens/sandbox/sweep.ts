@@ -13,7 +13,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapText } from '../../terminal/wrap-text.ts'
 import type { Layout } from '../../widgets/screen/layout.ts'
-import type { HandsOnRun } from '../hands-on/hands-on-state.ts'
+import type { ExperimentRun } from '../experiment/experiment-state.ts'
 
 /** A sweep repeats the same run with many seeds. */
 export interface SandboxSweepMode {
@@ -26,7 +26,7 @@ export interface SandboxSweepMode {
 const SWEEP_RUN_COUNT = 1000
 
 /** The runs are done later, in the background. */
-export const createSweepMode = ({ scene, run }: HandsOnRun): SandboxSweepMode => {
+export const createSweepMode = ({ scene, run }: ExperimentRun): SandboxSweepMode => {
   const { lab } = scene.baseline
   const { seed, initialSettings: settings, commands, nowUs } = run.session
   const inputs = { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }
@@ -37,14 +37,14 @@ const inWords = (findings: readonly FindingName[]): string =>
   `that ${findings.map(name => FINDING_PHRASES[name]).join(', or that ')}`
 
 /** Whether a switch was turned after a request had been sent, so that part of the run has its old value. */
-export const hasLateSwitch = ({ plan, run }: HandsOnRun): boolean =>
+export const hasLateSwitch = ({ plan, run }: ExperimentRun): boolean =>
   plan.acts.some(({ turnsKnob, atUs }) => turnsKnob && run.session.history.some(({ invokedUs }) => invokedUs < atUs))
 
 const LATE_SWITCH = 'Each run turns a switch only when you did. To have it set from the start, press ! first.'
 
 export const describeSweep = (
   { sweep, results }: SandboxSweepMode,
-  state: HandsOnRun,
+  state: ExperimentRun,
   { screenReader }: Theme,
 ): readonly Line[] => {
   const done = results?.count ?? 0

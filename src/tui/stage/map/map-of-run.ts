@@ -21,7 +21,7 @@ import type { SelectableMapItem } from '../../../engine/lab/session/command-menu
 import type { LabSession } from '../../../engine/lab/session/session.ts'
 import { isBackgroundTraffic } from '../../../engine/lab/story/background-traffic.ts'
 import { outcomeNameOf } from '../../../engine/lab/story/default-sentences.ts'
-import { declaredNounOf } from '../../../engine/player/hands-on/drops.ts'
+import { declaredNounOf } from '../../../engine/player/experiment/drops.ts'
 import { type DrawableRun, setupEndUsOf, shownStoryOf } from '../../../engine/player/stage-run.ts'
 import { wallClockUs } from '../../../engine/sim/clock.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'

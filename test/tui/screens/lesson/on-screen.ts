@@ -31,7 +31,7 @@ export const leftOf = (rows: readonly string[], columns: number): string =>
     .replace(/\s+/g, ' ')
 
 export const hasSettingGivenWay = ({ rows, screen }: Trial): boolean =>
-  screen.kind === 'hands-on' ||
+  screen.kind === 'experiment' ||
   (screen.kind === 'lesson' && showsSolvedText(screen.state)) ||
   rows.some(row => /↑ page up(?! for the top)/.test(row))
 

@@ -8,12 +8,12 @@ import { digitsOfRoutine } from '../../../../src/engine/player/routine-verdict.t
 import { keysOf } from '../../../../src/engine/player/search.ts'
 import { solutionOf } from '../../../../src/engine/player/ways.ts'
 import { isScreenPlaying } from '../../../../src/tui/app/current-screen.ts'
-import { initialHandsOnState } from '../../../../src/tui/screens/hands-on/opening.ts'
-import { repeatAttempt } from '../../../../src/tui/screens/hands-on/walk.ts'
+import { initialExperimentState } from '../../../../src/tui/screens/experiment/opening.ts'
+import { repeatAttempt } from '../../../../src/tui/screens/experiment/walk.ts'
 import { faultGoalOf } from '../../../../src/tui/screens/lesson/fault-keys.ts'
 
 export const arrive = trial =>
-  (trial.screen.kind === 'hands-on' ? isScreenPlaying(trial.model) : isPlaying(trial.lesson.run))
+  (trial.screen.kind === 'experiment' ? isScreenPlaying(trial.model) : isPlaying(trial.lesson.run))
     ? trial.press('enter')
     : trial
 
@@ -37,7 +37,7 @@ export const pressesOnPage = ({ controls, run }, letters) =>
 export const takeStep = (trial, step) =>
   step === 'wait'
     ? arrive(trial).press('space')
-    : pressOwnKey(trial.screen.kind === 'hands-on' ? arrive(trial) : trial, step)
+    : pressOwnKey(trial.screen.kind === 'experiment' ? arrive(trial) : trial, step)
 
 /** The switches, moves and waits that reach a goal of the open page from stop to stop. Null if the stops offer no way. */
 export const stepsToGoal = ({ lesson }, goal) => {
@@ -45,7 +45,8 @@ export const stepsToGoal = ({ lesson }, goal) => {
     return trialsOfSolution(lesson.lab, goal)
       .flatMap(trial => ['!', ...digitsOfRoutine(trial)])
       .slice(1)
-  if (goal.takesFaults) return runToCompletion(repeatAttempt(initialHandsOnState(lesson), goal.solution)).keys ?? null
+  if (goal.takesFaults)
+    return runToCompletion(repeatAttempt(initialExperimentState(lesson), goal.solution)).keys ?? null
   const path = runToCompletion(solutionOf({ ...gameOfPage(lesson, goal), opening: lesson.run }).wait())
   return path && !keysOf(path).includes('right')
     ? pressesOnPage(lesson, keysOf(path)).map(key => (key === 'space' ? 'wait' : key))

@@ -79,7 +79,7 @@ describe.runIf(sweepsAreWhole).each(course.index.routes)('the route $id', route 
       if (task.kind === 'puzzle') solveByKeys(trial).play().readOn().press('enter').play()
       const isGoal = task.kind === 'goal' || task.kind === 'routine'
       // An attack tells its story in the place of the page's text.
-      const isAttack = trial.screen.kind === 'hands-on'
+      const isAttack = trial.screen.kind === 'experiment'
       if (isGoal && !isAttack) found.push(...missing(trial, saidBy(trial)))
       troubles.push(...found.map(what => `${page.id}: ${what}`))
       if (isGoal || task.kind === 'predict' || page.offeredKeys.length > 0) acts++
@@ -160,7 +160,7 @@ describe.each(sampled.routes(bundledCourse.index.routes.filter(isStory)))('the s
     for (let steps = 0; steps < 400 && trial.screen.kind !== 'route-end'; steps++) {
       const { kind, state } = trial.screen
       const place = kind === 'lesson' ? `${state.lesson.id} ${currentPageOf(state).id}` : kind
-      if (kind === 'hands-on' || seen.at(-1) === place) trial.press('enter')
+      if (kind === 'experiment' || seen.at(-1) === place) trial.press('enter')
       else {
         seen.push(place)
         if (kind === 'quiz') answer(trial, () => true)

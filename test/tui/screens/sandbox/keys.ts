@@ -1,7 +1,7 @@
 import { screenLetterOf } from '../../../../src/engine/lab/definition/screen-letter.ts'
 import { resolveNodeSetLeniently } from '../../../../src/engine/lab/language/node-set.ts'
-import { doesWhatKeyDoes } from '../../../../src/engine/player/hands-on/task.ts'
-import { chooseRow, playToStop } from '../hands-on/transcript.ts'
+import { doesWhatKeyDoes } from '../../../../src/engine/player/experiment/task.ts'
+import { chooseRow, playToStop } from '../experiment/transcript.ts'
 
 const REPEATS = { '': 1, ' twice': 2, ' three times': 3 }
 

@@ -4,16 +4,16 @@ import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error
 import { LabError } from '../../../../engine/lab/definition/lab-error.ts'
 import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
 import { formatCommand } from '../../../../engine/lab/language/command-text.ts'
-import { WAY_BACK } from '../../../../engine/player/hands-on/attack.ts'
+import { WAY_BACK } from '../../../../engine/player/experiment/attack.ts'
 import { createTheme } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
-import { attackVerdictOf, hasWonAttack } from '../../hands-on/act.ts'
-import { MIN_ATTACK_STORY_ROWS } from '../../hands-on/attack-words.ts'
-import type { HandsOnState } from '../../hands-on/hands-on-state.ts'
-import { initialHandsOnState } from '../../hands-on/opening.ts'
-import { describeWalk, type Obstacle, repeatAttempt, startWalk, withWaits } from '../../hands-on/walk.ts'
-import { faultGoalOf, whyHandsOnIsClosed } from '../fault-keys.ts'
+import { attackVerdictOf, hasWonAttack } from '../../experiment/act.ts'
+import { MIN_ATTACK_STORY_ROWS } from '../../experiment/attack-words.ts'
+import type { ExperimentState } from '../../experiment/experiment-state.ts'
+import { initialExperimentState } from '../../experiment/opening.ts'
+import { describeWalk, type Obstacle, repeatAttempt, startWalk, withWaits } from '../../experiment/walk.ts'
+import { faultGoalOf, whyExperimentIsClosed } from '../fault-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { goalLines } from '../tasks/goal-lines.ts'
 
@@ -60,12 +60,12 @@ function* findErrors(page: LessonState, goal: Goal): Generator<readonly [Definit
     ]
   if (currentPageOf(page).onceSolved)
     yield [['faults'], `the page ${id} would never show its "### Once solved"; move that text into the goal's "why".`]
-  if (whyHandsOnIsClosed(page) !== null)
+  if (whyExperimentIsClosed(page) !== null)
     return yield [['faults'], `the page ${id} shows no running machines to break; add a picture to its "show:".`]
   for (const [path, text] of messagesOf(goal))
     if (!hasRoomInAttack(page, text))
       yield [path, `at 80x24, this leaves the page ${id} no room for the story; use fewer words here or in the steps.`]
-  const opening = initialHandsOnState(page)
+  const opening = initialExperimentState(page)
   if (runToCompletion(withWaits(startWalk(opening), hasWonAttack)))
     return yield [
       [],
@@ -78,7 +78,8 @@ function* findErrors(page: LessonState, goal: Goal): Generator<readonly [Definit
     yield [['solution'], describeObstacle(solved, id, miss)]
   }
   for (const [index, attempt] of goal.wrongAttempts.entries()) {
-    const isTold = (state: HandsOnState): boolean => attackVerdictOf(state).reasons?.[0]?.template === attempt.because
+    const isTold = (state: ExperimentState): boolean =>
+      attackVerdictOf(state).reasons?.[0]?.template === attempt.because
     const told = runToCompletion(repeatAttempt(opening, attempt, isTold))
     const miss = 'gets another result, and is never told this reason; correct the attempt, or make it a "lost" rule.'
     if (!('state' in told)) yield [['wrong', index], describeObstacle(told, id, miss)]

@@ -1,13 +1,13 @@
 import type { Sliced } from '../../../../engine/kernel/sliced.ts'
 import { goalPartStates } from '../../../../engine/lab/tasks/goal-parts.ts'
 import { settingsOfSwitches } from '../../../../engine/player/controls.ts'
-import { amountsTo, stepsOfAttempt } from '../../../../engine/player/hands-on/attempt.ts'
+import { amountsTo, stepsOfAttempt } from '../../../../engine/player/experiment/attempt.ts'
 import type { ExplorationOptions } from '../../../../engine/player/outcomes/explore-moves.ts'
 import type { Exploration, Outcome } from '../../../../engine/player/outcomes/outcome.ts'
 import { randomSubstreamIdOf, sampleUniform } from '../../../../engine/sim/random.ts'
-import { attackVerdictOf, hasWonAttack } from '../../hands-on/act.ts'
-import { initialHandsOnState } from '../../hands-on/opening.ts'
-import { phaseOf } from '../../hands-on/playing.ts'
+import { attackVerdictOf, hasWonAttack } from '../../experiment/act.ts'
+import { initialExperimentState } from '../../experiment/opening.ts'
+import { phaseOf } from '../../experiment/playing.ts'
 import {
   type Choice,
   choicesOf,
@@ -17,7 +17,7 @@ import {
   startWalk,
   take,
   type Walk,
-} from '../../hands-on/walk.ts'
+} from '../../experiment/walk.ts'
 import type { LessonState } from '../lesson-state.ts'
 
 /** What one action counts against the limit, because each simulates the run again from its start. */
@@ -32,7 +32,7 @@ const outcomeOf = ({ state, keys }: Walk): Outcome => ({
 
 /** Tries each first action followed by the rest of the solution, and then the solution with random slips. */
 export function* exploreAttacks(page: LessonState, { limit, seed }: ExplorationOptions): Sliced<Exploration> {
-  const opening = initialHandsOnState(page)
+  const opening = initialExperimentState(page)
   const { solution } = opening.scene.goal!
   const steps = stepsOfAttempt(opening.scene, solution)
   const walks = new Map<string, Walk>()

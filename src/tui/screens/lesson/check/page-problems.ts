@@ -26,7 +26,7 @@ import { withTaskChanges } from '../page-state.ts'
 import { countAnswerRows } from '../tasks/answer.ts'
 import { countExplanationRows } from '../tasks/puzzle-lines.ts'
 import { hasRoomInAttack } from './check-attack.ts'
-import { findHandsOnErrors } from './check-hands-on.ts'
+import { findExperimentErrors } from './check-experiment.ts'
 import { findMachineProblems } from './check-machine.ts'
 import { findOverlappingCards } from './check-map.ts'
 import { findStageProblems } from './check-stage.ts'
@@ -80,11 +80,13 @@ export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages)
         stopErrors(state),
         findMachineProblems(state).map(error => ({ page, ...error })),
         findStageProblems(state).map(error => ({ page, ...error })),
-        (showsRun(page) && state.task.kind !== 'answer' ? findHandsOnErrors(state) : []).map(({ message, path }) => ({
-          page,
-          problem: message,
-          labPath: path,
-        })),
+        (showsRun(page) && state.task.kind !== 'answer' ? findExperimentErrors(state) : []).map(
+          ({ message, path }) => ({
+            page,
+            problem: message,
+            labPath: path,
+          }),
+        ),
       )
   })
 }

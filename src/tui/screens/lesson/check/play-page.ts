@@ -8,8 +8,8 @@ import type { Game } from '../../../../engine/player/game.ts'
 import type { ExplorationOptions } from '../../../../engine/player/outcomes/explore-moves.ts'
 import { exploreRoutines } from '../../../../engine/player/outcomes/explore-routines.ts'
 import { type OutcomeReport, reportOf, reportOutcomes } from '../../../../engine/player/outcomes/report.ts'
-import { initialHandsOnState } from '../../hands-on/opening.ts'
-import { describeWalk, repeatAttempt } from '../../hands-on/walk.ts'
+import { initialExperimentState } from '../../experiment/opening.ts'
+import { describeWalk, repeatAttempt } from '../../experiment/walk.ts'
 import { faultGoalOf } from '../fault-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { lessonStateOf } from '../lesson-state.ts'
@@ -26,7 +26,9 @@ export function* reportPageOutcomes(page: LessonState, game: Game, options: Expl
 
 /** How a learner wins a goal that takes faults, in phrases such as `press p`. Empty if they cannot. */
 export const describeAttack = (opened: OpenedPage, { solution }: Goal): readonly string[] => {
-  const found = runToCompletion(repeatAttempt(initialHandsOnState(lessonStateOf(opened, foldProgress([]))), solution))
+  const found = runToCompletion(
+    repeatAttempt(initialExperimentState(lessonStateOf(opened, foldProgress([]))), solution),
+  )
   return 'state' in found ? describeWalk(found) : []
 }
 

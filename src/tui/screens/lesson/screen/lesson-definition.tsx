@@ -9,14 +9,14 @@ import {
   type ScreenHelp,
 } from '../../../widgets/screen/definition.ts'
 import { layoutOf } from '../../../widgets/screen/layout.ts'
-import { prepareHandsOn } from '../../hands-on/opening.ts'
+import { prepareExperiment } from '../../experiment/opening.ts'
 import { answerFieldOf } from '../../question/answer-field.ts'
 import type { AnswerInput } from '../../question/answer-input.ts'
 import { questionProseColumnsOf } from '../../question/question-lines.ts'
 import { BannerScreen } from '../../workshop/banner-screen.tsx'
 import { requiredUnlockCode } from '../../workshop/workshop.ts'
 import { exerciseOffersOf } from '../exercise-offer.ts'
-import { faultHintsOf, whyHandsOnIsClosed } from '../fault-keys.ts'
+import { faultHintsOf, whyExperimentIsClosed } from '../fault-keys.ts'
 import { onFullWidthPageKey } from '../full-width-page.ts'
 import { isPreparing, mustHoldKey, searchForKey } from '../held-keys.ts'
 import { withReplyToIdleKey } from '../idle-key.ts'
@@ -24,7 +24,7 @@ import { isKeyBoundInLesson, type LessonScreenTransition, onLessonKey, tickLesso
 import type { LessonState } from '../lesson-state.ts'
 import { isActionAvailable, pageLettersInHelp } from '../page-actions.ts'
 import { pageMessageOf } from '../page-message.ts'
-import { hintOfPerson, isHandsOnKey, peopleOnPage } from '../page-scene.ts'
+import { hintOfPerson, isExperimentKey, peopleOnPage } from '../page-scene.ts'
 import { pageProseColumnsOf } from '../page-width.ts'
 import { kindOf, quizOfPage } from '../tasks/kinds.ts'
 import { searchForTip } from '../tips.ts'
@@ -49,10 +49,10 @@ const keysOf = (state: LessonState, context: ScreenContext): LessonDefinition['k
     const to = tabKeyDestinationInLesson(state, context)
     return to && { state: { ...state, stageMode: to.stageMode }, focus: to.focus }
   },
-  isBound: id => isKeyBoundInLesson(state, id) || (isHandsOnKey(state, id) && whyHandsOnIsClosed(state) === null),
+  isBound: id => isKeyBoundInLesson(state, id) || (isExperimentKey(state, id) && whyExperimentIsClosed(state) === null),
   // An experiment starts from the page's run, so its keys wait until the result of that run is known.
   mustHold: key =>
-    mustHoldKey(state, key) || (state.run.playback.kind === 'computing-result' && isHandsOnKey(state, key.id)),
+    mustHoldKey(state, key) || (state.run.playback.kind === 'computing-result' && isExperimentKey(state, key.id)),
   field: () => answerFieldOf(quizOfPage(state)?.input, input => withAnswerInput(state, input)),
   exportedRun: () => ({ lab: state.run.session.lab, showList: currentPageOf(state).showList }),
 })
@@ -73,7 +73,7 @@ const tickingOf = (state: LessonState, { progress, theme }: ScreenContext): Less
     if (isPreparing(state)) return null
     return heldKey ? searchForKey(state, heldKey) : searchForTip(state)
   },
-  workAhead: isResting => workAhead(state) || (isResting && prepareHandsOn(state)),
+  workAhead: isResting => workAhead(state) || (isResting && prepareExperiment(state)),
 })
 
 const helpOf = (state: LessonState, context: ScreenContext): ScreenHelp => ({

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { runToCompletion } from '../../../../../src/engine/kernel/sliced.ts'
 import { isGoalReached } from '../../../../../src/engine/lab/tasks/goal-parts.ts'
-import { goalAtRest } from '../../../../../src/engine/player/hands-on/attack.ts'
+import { goalAtRest } from '../../../../../src/engine/player/experiment/attack.ts'
 import { RESTART, UNDO, wayOnOf } from '../../../../../src/engine/player/ways.ts'
 import { gameOf } from '../../../../../src/tui/screens/lesson/lesson-state.ts'
 import { createTheme } from '../../../../../src/tui/terminal/theme.ts'

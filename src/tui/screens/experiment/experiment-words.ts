@@ -1,0 +1,134 @@
+import { memoizeLast, memoizeWeakly } from '../../../engine/kernel/memoize-last.ts'
+import { accountOf, type Section } from '../../../engine/player/experiment/account/account.ts'
+import type { AccountLine } from '../../../engine/player/experiment/account/words.ts'
+import { describeMoment } from '../../../engine/player/experiment/moments.ts'
+import type { TimedAct } from '../../../engine/player/experiment/plan.ts'
+import { isPlaying } from '../../../engine/player/playback-state.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import type { Size } from '../../terminal/size.ts'
+import type { Style, Theme } from '../../terminal/theme.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
+import type { LineBlock } from '../../widgets/prose/line-blocks.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
+import { conditionMark } from '../lesson/checklist.ts'
+import { FAULT_KEYS } from '../lesson/fault-keys.ts'
+import { padded } from '../lesson/page-stage.ts'
+import { openGoalOf } from '../lesson/tasks/goal.ts'
+import { goalLines } from '../lesson/tasks/goal-lines.ts'
+import { digitLabel, digitsOf, entriesInView, pointer, words } from '../what-if/list-lines.ts'
+import { hasWon } from './act.ts'
+import type { ExperimentRun, ExperimentState, FaultList } from './experiment-state.ts'
+import { rowsOf } from './fault-list.ts'
+
+/** Rows are reserved for a moment's name of this length, so that the list does not jump as the name changes. */
+const MOMENT_COLUMNS = 76
+
+export const momentLineOf = ({ scene, run }: ExperimentRun, { run: { session }, offers, cursor }: FaultList): Line => {
+  const isNow = session.nowUs === run.session.nowUs && offers[cursor]?.sentUs === undefined
+  return words(`${isNow ? 'now, ' : ''}${describeMoment(scene.baseline, session)}`, 'highlight')
+}
+
+export const describeRewind = ({ run }: ExperimentRun, list: FaultList): string | null => {
+  if (list.run.session.nowUs >= run.session.nowUs) return null
+  return list.whatIsOver
+    ? `Rewound, because the ${list.whatIsOver} is over.`
+    : 'Rewound. What was done later still happens.'
+}
+
+export const listLines = (
+  state: ExperimentRun,
+  list: FaultList,
+  { columns, rows }: Size,
+  theme: Theme,
+): readonly Line[] => {
+  const { letter, cursor } = list
+  const offers = rowsOf(list)
+  const moment = wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)
+  const head = [
+    line(list.kind !== 'whole' && letter === 'h' ? 'Heal what?' : FAULT_KEYS[letter].question, 'title'),
+    ...(list.kind === 'whole' ? padded(moment, Math.max(moment.length, Math.ceil(MOMENT_COLUMNS / columns))) : []),
+  ]
+  if (offers.length === 0) return [...head, ...wrapToWidth(line(FAULT_KEYS[letter].ifEmpty), columns)]
+  const entries = digitsOf(offers, cursor).map((digit, index) =>
+    wrapAfterPrefix(
+      [...pointer(index === cursor, theme), ...digitLabel(digit)],
+      words(offers[index]!.row, index === cursor ? 'strong' : 'plain'),
+      columns,
+    ),
+  )
+  return [...head, ...entriesInView(entries, cursor, rows - head.length)]
+}
+
+const TIME_HINTS: readonly KeyHint[] = [
+  { key: '← →', label: 'earlier, later', short: 'when' },
+  { key: 'home', label: 'start', priority: -1 },
+]
+
+export const listHintsOf = (list: FaultList): readonly KeyHint[] => {
+  const { letter, cursor } = list
+  const offers = rowsOf(list)
+  const digits = digitsOf(offers, cursor).filter(digit => digit <= 9)
+  const key = digits.length > 1 ? `${digits[0]}-${digits.at(-1)} or ↑↓ enter` : 'enter'
+  const label = offers.length > 1 ? 'choose' : FAULT_KEYS[letter].verb
+  return [
+    ...(offers.length > 0 ? [{ key, label }] : []),
+    ...(list.kind === 'whole' ? TIME_HINTS : []),
+    { key: 'esc', label: 'cancel', priority: 1 },
+  ]
+}
+
+export const sectionsOf = memoizeLast(({ scene, plan, run, future, earlierFacts }: ExperimentRun): readonly Section[] =>
+  accountOf(scene.baseline, plan, run.session, future.result?.facts ?? earlierFacts),
+)
+
+const STYLES: { readonly [Kind in AccountLine['kind']]: Style } = {
+  event: 'plain',
+  finding: 'highlight',
+  'good news': 'ok',
+  remark: 'dim',
+}
+
+// Every frame lays out the whole account, so the wrapped rows of each heading and line are cached.
+const headingWrapperOf = memoizeWeakly((_: TimedAct) =>
+  memoizeLast((heading: string, columns: number, { glyph, screenReader }: Theme) =>
+    wrapAfterPrefix(line(screenReader ? 'You: ' : `${glyph.now} `, 'accent'), words(heading, 'strong'), columns),
+  ),
+)
+
+const lineWrapperOf = memoizeWeakly(({ kind, text }: AccountLine) =>
+  memoizeLast((columns: number, { glyph, screenReader }: Theme) => {
+    const mark = { event: glyph.dot, finding: glyph.note, 'good news': glyph.note, remark: ' ' }[kind]
+    const prefix = line(screenReader ? '' : `${mark} `, kind === 'event' ? 'dim' : STYLES[kind])
+    return wrapAfterPrefix(prefix, words(text, STYLES[kind]), columns)
+  }),
+)
+
+/** A block for the heading, and one for each line. */
+export const blocksOf = ({ act, heading, lines }: Section, columns: number, theme: Theme): readonly LineBlock[] => {
+  const blocks = lines.map(one => lineWrapperOf(one)(columns, theme))
+  return act && heading !== undefined ? [headingWrapperOf(act)(heading, columns, theme), ...blocks] : blocks
+}
+
+/** The goal's steps if they count here, and otherwise a warning that they do not. */
+export const goalLinesOf = (
+  { page, scene: { goal }, run }: ExperimentState,
+  columns: number,
+  theme: Theme,
+): readonly Line[] => {
+  if (goal === null)
+    return page.task.kind === 'goal' && openGoalOf(page.task)
+      ? wrapToWidth(line('The goal is not judged here. Esc leads back to it.', 'dim'), columns)
+      : []
+  if (hasWon(goal, run.session))
+    return wrapAfterPrefix(conditionMark(true, theme), words(goal.description, 'strong'), columns)
+  const shown = { ...page, run: { ...run, direction: page.run.direction } }
+  return goalLines(goal, false, shown, { columns, isTight: true }, theme)
+}
+
+/** The goal's explanation describes the run at the win, so it disappears with the next action. */
+export const successTextOf = ({ scene: { goal }, run, plan }: ExperimentState): string | null => {
+  const { session } = run
+  if (!goal?.successExplanation || isPlaying(run) || !hasWon(goal, session)) return null
+  const wonUs = session.goals[goal.id]?.atUs ?? session.nowUs
+  return plan.acts.some(({ atUs }) => atUs > wonUs) ? null : goal.successExplanation
+}
