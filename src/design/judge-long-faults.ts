@@ -6,7 +6,7 @@ import { type LongFault, longFaultsOf } from './faults/long-faults.ts'
 import type { LongFaultRun } from './faults/scenario.ts'
 import { judgeRun } from './judging/judge-run.ts'
 import type { Demands } from './reading/demands.ts'
-import type { Plan } from './reading/plan.ts'
+import type { DesignPlan } from './reading/plan.ts'
 import { runScenario } from './running/run-scenario.ts'
 
 /** A promise that only a longer fault breaks still holds, with a bound. */
@@ -38,7 +38,7 @@ function* shorten(shortest: Shortest, key: string, seen: Trial, trialOf: (ms: nu
 }
 
 function* trialsOf(
-  plan: Plan,
+  plan: DesignPlan,
   { promises, lengthsMs, scenarioFor }: LongFault,
   isTold: (key: string) => boolean,
   shortest: Shortest,
@@ -86,7 +86,7 @@ const findingsIn = (trial: Trial, shortest: Shortest): DayResult => {
 
 /** Gives a result for each run. `isTold` says of an example's key that a short fault has had that effect already. */
 export function* judgeLongFaults(
-  plan: Plan,
+  plan: DesignPlan,
   demands: Demands,
   isTold: (key: string) => boolean,
 ): Sliced<{ readonly results: readonly DayResult[]; readonly bounds: readonly Bound[] }> {

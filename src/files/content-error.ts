@@ -1,6 +1,6 @@
 import { RunError } from '../engine/kernel/run-error.ts'
 
-export interface Place {
+export interface PlaceInFile {
   readonly file: string
   readonly line?: number | undefined
   readonly column?: number | undefined
@@ -10,7 +10,7 @@ export interface Place {
   readonly inBundledLab?: { readonly id: string; readonly field: string }
 }
 
-const describeOrigin = ({ file, inheritedBy, inBundledLab: lab }: Place): string =>
+const describeOrigin = ({ file, inheritedBy, inBundledLab: lab }: PlaceInFile): string =>
   (lab ? ` (${lab.field} comes from ${lab.id}; write your own in this file, or remove it with null)` : '') +
   (inheritedBy === undefined || inheritedBy === file ? '' : ` (inherited by ${inheritedBy})`)
 
@@ -20,7 +20,7 @@ export class ContentError extends Error {
   readonly line: number | undefined
   readonly column: number | undefined
 
-  constructor(at: Place, sentence: string) {
+  constructor(at: PlaceInFile, sentence: string) {
     const location =
       at.line === undefined ? at.file : `${at.file}:${at.line}${at.column === undefined ? '' : `:${at.column}`}`
     super(`${location}: ${sentence}${describeOrigin(at)}`)

@@ -16,7 +16,7 @@ import { hasCjk, jointBetweenLines } from '../engine/kernel/cjk.ts'
 import { withArticle } from '../engine/kernel/plural.ts'
 import { reservedNameMessage } from '../engine/kernel/reserved-name.ts'
 import { formatSuggestion } from '../engine/kernel/suggestion.ts'
-import { ContentError, type Place } from './content-error.ts'
+import { ContentError, type PlaceInFile } from './content-error.ts'
 import { indexOfControlCharacter } from './control-character.ts'
 
 type Path = readonly PropertyKey[]
@@ -25,7 +25,7 @@ export interface YamlFile {
   readonly file: string
   readonly value: unknown
   /** The position of the entry at `path`, such as `['goals', 0, 'when']`, or else of its nearest existing ancestor. */
-  locate(path: Path): Place & { line: number; column: number }
+  locate(path: Path): PlaceInFile & { line: number; column: number }
   /** Tells `key: null` and `key: ~` from a key that has no value. Only a file as it was parsed can. */
   isWrittenAsNull?(path: Path): boolean
 }

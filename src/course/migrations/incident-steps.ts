@@ -1,4 +1,4 @@
-import { type Action, idOfAction } from '../../incidents/hard/actions.ts'
+import { idOfAction, type OperatorAction } from '../../incidents/hard/actions.ts'
 import { actionsOnOffer, refusalOf } from '../../incidents/hard/repairs.ts'
 
 /**
@@ -8,7 +8,7 @@ import { actionsOnOffer, refusalOf } from '../../incidents/hard/repairs.ts'
 export const actionOfSavedStep = (
   simulation: Parameters<typeof actionsOnOffer>[0],
   step: string,
-): Action | undefined => {
+): OperatorAction | undefined => {
   const job = Number(/^dead-letter (\d+)$/.exec(step)?.[1])
   return job
     ? { kind: 'dead-letter', job }

@@ -6,7 +6,7 @@ import { isChapter } from '../lesson/lesson.ts'
 import type { RouteStop } from '../route/route.ts'
 
 /** A track, a lesson or a chapter, with all that it is called. */
-export interface Subject {
+export interface SearchSubject {
   readonly kind: 'track' | 'lesson' | 'chapter'
   readonly id: string
   readonly title: string
@@ -23,11 +23,11 @@ export const stopsByLesson = ({ routes }: CourseIndex): ReadonlyMap<string, read
     ({ lesson }) => lesson,
   )
 
-export const subjectsOf = (index: CourseIndex): readonly Subject[] => {
+export const subjectsOf = (index: CourseIndex): readonly SearchSubject[] => {
   const stops = stopsByLesson(index)
   return [
     ...index.tracks.map(
-      ({ id, title, about = '', otherNames = [] }): Subject => ({
+      ({ id, title, about = '', otherNames = [] }): SearchSubject => ({
         kind: 'track',
         id,
         title,
@@ -36,7 +36,7 @@ export const subjectsOf = (index: CourseIndex): readonly Subject[] => {
         names: [id],
       }),
     ),
-    ...lessonsAndChapters(index).map((lesson): Subject => {
+    ...lessonsAndChapters(index).map((lesson): SearchSubject => {
       const { id, title, about, otherNames = [] } = lesson
       const names = [headingOf(lesson), id.split('/').at(-1)!, ...(stops.get(id) ?? []).map(stop => stop.title)]
       return {
@@ -52,7 +52,7 @@ export const subjectsOf = (index: CourseIndex): readonly Subject[] => {
 }
 
 /** The track or lesson that has the query as a name. It works before the full-text search is loaded. */
-export const findSubject = (query: string, index: CourseIndex): Subject | undefined => {
+export const findSubject = (query: string, index: CourseIndex): SearchSubject | undefined => {
   const subjects = subjectsOf(index).filter(({ kind }) => kind !== 'chapter')
   const isAmong = (names: readonly string[]): boolean => names.some(name => isLooseTextMatch(name, query))
   return (

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { Json } from '../../engine/kernel/json.ts'
 import type { DeepReadonly } from '../../engine/lab/definition/deep-readonly.ts'
-import type { Change } from '../changing/apply-changes.ts'
+import type { DesignChange } from '../changing/apply-changes.ts'
 import { aimedFaultSchema, daySchema, promiseSchema, stepPromiseSchema } from '../reading/demands-schema.ts'
 import { designSchema } from '../reading/schema.ts'
 import { offerSchema } from './open/offer-schema.ts'
-import type { RowKind, Subject } from './open/subject.ts'
+import type { BoardSubject, RowKind } from './open/subject.ts'
 
 const json: z.ZodType<Json> = z.json()
 const text = z.string().trim().min(1)
@@ -98,7 +98,7 @@ export const briefSchema = z.strictObject({
 
 type WrittenDecision = DeepReadonly<z.infer<typeof decision>>
 
-export type Value = WrittenDecision['values'][number] & { readonly changes?: readonly Change[] }
+export type Value = WrittenDecision['values'][number] & { readonly changes?: readonly DesignChange[] }
 
 export interface Decision extends Omit<WrittenDecision, 'values'> {
   readonly values: readonly Value[]
@@ -111,7 +111,7 @@ export interface Brief extends Omit<DeepReadonly<z.infer<typeof briefSchema>>, '
   readonly id: string
   readonly decisions: readonly Decision[]
   /** Only an open brief has them. They include the parts that a change can add. */
-  readonly subjects?: readonly Subject[]
+  readonly subjects?: readonly BoardSubject[]
 }
 
 export type Round = Brief['rounds'][number]

@@ -17,7 +17,7 @@ import type { Design } from '../reading/schema.ts'
 import { designErrorsOf, throwFirst } from '../reading/validate-design.ts'
 import type { Brief, Decision, Round, Value } from './brief-schema.ts'
 import { type OpenDesign, openDesignOf, whyIdle } from './open/open-design.ts'
-import { decisionIdOf, type Subject } from './open/subject.ts'
+import { type BoardSubject, decisionIdOf } from './open/subject.ts'
 
 /** The chosen value of each decision. A decision that is missing, or has an unknown value, has its first. */
 export type Choices = { readonly [decision: string]: string }
@@ -109,7 +109,7 @@ export const formatChoices = (choices: Choices): string =>
     .join(' ')
 
 /** An open brief has too many decisions to list, so the error lists its subjects, or the rows of one. */
-const unknownDecisionError = (id: string, ids: readonly string[], subjects: readonly Subject[]): LabError => {
+const unknownDecisionError = (id: string, ids: readonly string[], subjects: readonly BoardSubject[]): LabError => {
   const [name = ''] = id.split('.')
   const names = subjects.map(subject => subject.id)
   if (names.length > 0 && !names.includes(name))

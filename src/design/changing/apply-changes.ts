@@ -10,7 +10,7 @@ import { allWrittenSteps, CALL_OPTIONS, WRITE_VERBS, type WrittenStep } from '..
 export type Settings = { readonly [key: string]: Json }
 
 /** `step` is a path in the design as it was before any change. */
-export type Change =
+export type DesignChange =
   | { readonly part: string; readonly set: Settings }
   | { readonly step: DefinitionPath; readonly set: Settings }
   | { readonly step: DefinitionPath; readonly moveTo: 'before' | 'after'; readonly other: DefinitionPath }
@@ -68,7 +68,7 @@ const placesFor = ({ original }: Draft, path: DefinitionPath): Settings => {
   return place === undefined ? {} : { in: [place] }
 }
 
-const defer = (draft: Draft, step: Entry, change: Extract<Change, { defer: string }>): void => {
+const defer = (draft: Draft, step: Entry, change: Extract<DesignChange, { defer: string }>): void => {
   const { list, index, name, verb, path } = placeOf(draft, step)
   if (verb !== 'enqueue') {
     const { queue, workers } = addedPartsFor(name)
@@ -88,7 +88,7 @@ const defer = (draft: Draft, step: Entry, change: Extract<Change, { defer: strin
 }
 
 /** The writes of the value go through the cache too, so that they delete its entry. */
-const addCache = (draft: Draft, step: Entry, change: Extract<Change, { cacheMs: number }>): void => {
+const addCache = (draft: Draft, step: Entry, change: Extract<DesignChange, { cacheMs: number }>): void => {
   const { at, name } = placeOf(draft, step)
   const { cache } = addedPartsFor(at)
   draft.parts[cache] ??= { kind: 'cache', of: at, ttlMs: change.cacheMs, ...placesFor(draft, change.step) }
@@ -106,7 +106,7 @@ export interface Revision {
 }
 
 /** In the order given. A change to a part that is not there does nothing. Throws LabError. */
-export const revise = (original: Design, changes: readonly Change[]): Revision => {
+export const revise = (original: Design, changes: readonly DesignChange[]): Revision => {
   const design = copyJson(original)
   const draft = { original, design, parts: design.parts as Draft['parts'] }
   const steps = allWrittenSteps(design)
@@ -127,4 +127,5 @@ export const revise = (original: Design, changes: readonly Change[]): Revision =
   return { design, origins: new Map(steps.map(({ definition, path }) => [definition, path])) }
 }
 
-export const applyChanges = (original: Design, changes: readonly Change[]): Design => revise(original, changes).design
+export const applyChanges = (original: Design, changes: readonly DesignChange[]): Design =>
+  revise(original, changes).design

@@ -9,13 +9,13 @@ import { type App, flatten, layersAbove, partsOfKind, requestOf, type Step, with
 import { callsOf, longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Settings } from './apply-changes.ts'
 import {
-  type Case,
   clientsOf,
   databasesOf,
   namesOf,
   ofKind,
   onParts,
   onSteps,
+  type RemedyInput,
   repeatable,
   roundUp,
   stepsCallingPart,
@@ -52,7 +52,7 @@ const workersTimes =
  * the call keep all their time. A long timeout may allow for slow cases that the file does not describe, so a tenth of
  * it stays, unless that is more than half of what a caller waits.
  */
-const shorterTimeout = ({ plan }: Case, step: Step, factor: number): Settings => {
+const shorterTimeout = ({ plan }: RemedyInput, step: Step, factor: number): Settings => {
   const { target, steps } = step
   const innerMs =
     target.kind === 'app' && steps.length > 0 ? longestWorkMsOf(target, steps) + DEFAULTS.step.timeoutMs : 0
@@ -61,7 +61,7 @@ const shorterTimeout = ({ plan }: Case, step: Step, factor: number): Settings =>
   return timeoutMs < step.timeoutMs ? { timeoutMs } : {}
 }
 
-const quickFailureOf = (problem: Case, step: Step): Settings => ({
+const quickFailureOf = (problem: RemedyInput, step: Step): Settings => ({
   ...shorterTimeout(problem, step, 3),
   ...(step.retries > 0 && { retries: 0 }),
   breaker: true,
@@ -70,9 +70,10 @@ const quickFailureOf = (problem: Case, step: Step): Settings => ({
 const describeQuickFailure = (steps: readonly Step[]): string =>
   `quickly, behind a breaker${steps.some(({ retries }) => retries > 0) ? ' and without retries' : ''}`
 
-const balancersOf = ({ plan, part }: Case) => partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name)
+const balancersOf = ({ plan, part }: RemedyInput) => partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name)
 
-const twoMachines = ({ part }: Case) => (part.machines.length === 1 ? onParts(ofKind('app', [part]), { count: 2 }) : [])
+const twoMachines = ({ part }: RemedyInput) =>
+  part.machines.length === 1 ? onParts(ofKind('app', [part]), { count: 2 }) : []
 
 export const AVAILABILITY_TACTICS = {
   addMachine: problem => ({ says: `Run a second machine of ${problem.part.called}`, changes: twoMachines(problem) }),

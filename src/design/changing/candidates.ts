@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import type { Mechanism } from '../explaining/mechanisms.ts'
 import { AVAILABILITY_TACTICS as serve } from './availability-tactics.ts'
 import { FRESHNESS_TACTICS as fresh, SAFETY_TACTICS as safe } from './data-tactics.ts'
-import type { Candidate, Case, Tactic } from './tactic.ts'
+import type { Candidate, RemedyInput, Tactic } from './tactic.ts'
 
 const CAPACITY = [serve.moreWorkers, serve.muchMoreWorkers, serve.useCache, serve.useReplicas, serve.bigMachine]
 const PATIENCE = [serve.goWithout, serve.longerTimeouts]
@@ -84,7 +84,7 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
 }
 
 /** Each applies one tactic to all the `problems`. Some may change nothing, or leave a design that is not legal. */
-export const candidatesFor = (mechanism: Mechanism, ...problems: readonly Case[]): readonly Candidate[] =>
+export const candidatesFor = (mechanism: Mechanism, ...problems: readonly RemedyInput[]): readonly Candidate[] =>
   [...new Set(TACTICS_BY_CAUSE[mechanism])].flatMap(tactic => {
     const [first, ...others] = problems.map(tactic)
     if (first === undefined || [first, ...others].some(({ changes }) => changes.length === 0)) return []

@@ -7,6 +7,7 @@ import { formatDuration } from '../../engine/kernel/time.ts'
 import { missRateOf } from '../reading/offered-load.ts'
 import {
   type Clients,
+  type DesignPlan,
   failsOver,
   failuresBefore,
   flatten,
@@ -16,7 +17,6 @@ import {
   layersAbove,
   makesCalls,
   type Part,
-  type Plan,
   partOf,
   partsOfKind,
   requestOf,
@@ -26,29 +26,29 @@ import {
 import { replicationMs } from '../reading/step-times.ts'
 import { namesOf } from './tactic.ts'
 
-const callsIn = ({ steps }: Plan): readonly Step[] => [...steps.values()].filter(makesCalls)
+const callsIn = ({ steps }: DesignPlan): readonly Step[] => [...steps.values()].filter(makesCalls)
 
 /** A layer as it was before the change. A step that is new, or has moved, counts as unchanged. */
-const formerOf = (before: Plan, layer: Step | Clients): Step | Clients =>
+const formerOf = (before: DesignPlan, layer: Step | Clients): Step | Clients =>
   'kind' in layer
     ? (partOf(before, layer.name) as Clients)
     : (callsIn(before).find(({ id, path }) => id === layer.id && path.join() === layer.path.join()) ?? layer)
 
 /** A step for which the change adds retries in one layer although another has some, so that they multiply. */
-export const findStackedRetries = (before: Plan, after: Plan): Step | undefined =>
+export const findStackedRetries = (before: DesignPlan, after: DesignPlan): Step | undefined =>
   callsIn(after).find(step => {
     const retrying = [step, ...layersAbove(after, step)].filter(({ retries }) => retries > 0)
     return retrying.length > 1 && retrying.some(layer => layer.retries > formerOf(before, layer).retries)
   })
 
 /** Whether some layer of these requests retries less after the change. */
-export const dropsRetries = (before: Plan, after: Plan, requests: readonly string[]): boolean =>
+export const dropsRetries = (before: DesignPlan, after: DesignPlan, requests: readonly string[]): boolean =>
   callsIn(after)
     .filter(({ request }) => requests.includes(request))
     .flatMap(step => [step, requestOf(after, step.request).clients])
     .some(layer => layer.retries < formerOf(before, layer).retries)
 
-const pricesOfMachines = (before: Plan, after: Plan): readonly string[] => {
+const pricesOfMachines = (before: DesignPlan, after: DesignPlan): readonly string[] => {
   const added = [...after.parts.values()].flatMap(({ name, called, machines }) => {
     const count = machines.length - (before.parts.get(name)?.machines.length ?? 0)
     return count > 0 ? `${formatCount(count, 'more machine')} for ${called}` : []
@@ -57,7 +57,7 @@ const pricesOfMachines = (before: Plan, after: Plan): readonly string[] => {
 }
 
 /** A fallback that read from somewhere else, and after the change asks the very machines that have just failed. */
-export const findDefeatedFallback = (before: Plan, after: Plan): Step | undefined => {
+export const findDefeatedFallback = (before: DesignPlan, after: DesignPlan): Step | undefined => {
   const sourceOf = (step: Step): string => `${step.at.name} ${readsReplica(step)}`
   return callsIn(after).find(
     step =>
@@ -75,7 +75,7 @@ const readsReplica = ({ target, primary }: Step): boolean =>
   target.kind === 'database' && isReplicated(target) && target.reads !== 'latest' && !primary
 
 /** Without figures, because the model has one value where a real cache has many. */
-const pricesOfRead = (before: Plan, after: Plan, read: Step): readonly (string | false)[] => {
+const pricesOfRead = (before: DesignPlan, after: DesignPlan, read: Step): readonly (string | false)[] => {
   const was = callsIn(before).find(
     ({ action, name, path }) => action === 'read' && name === read.name && path.join() === read.path.join(),
   )
@@ -93,7 +93,7 @@ const pricesOfRead = (before: Plan, after: Plan, read: Step): readonly (string |
   ]
 }
 
-const pricesOfWaiting = (before: Plan, after: Plan): readonly string[] =>
+const pricesOfWaiting = (before: DesignPlan, after: DesignPlan): readonly string[] =>
   [...after.parts.values()].flatMap(part => {
     const was = before.parts.get(part.name)
     const grows = (fromMs: number, toMs: number, what: string): readonly string[] =>
@@ -106,7 +106,7 @@ const pricesOfWaiting = (before: Plan, after: Plan): readonly string[] =>
   })
 
 /** What the change costs even if no day fails for it, in clauses. */
-export const pricesOfChange = (before: Plan, after: Plan): readonly string[] => {
+export const pricesOfChange = (before: DesignPlan, after: DesignPlan): readonly string[] => {
   const shortened = callsIn(after).filter(
     step => Number(valueAt(after.design, [...step.path, 'timeoutMs'])) < formerOf(before, step).timeoutMs,
   )
@@ -155,7 +155,7 @@ const needsOfPart = (part: Part, was: Part | undefined): readonly (string | fals
 }
 
 /** What real products have to offer for the change to work as it does here, in sentences. */
-export const needsOfChange = (before: Plan, after: Plan, repeats: readonly Step[]): readonly string[] => {
+export const needsOfChange = (before: DesignPlan, after: DesignPlan, repeats: readonly Step[]): readonly string[] => {
   const steps = [...after.steps.values()]
   const gains = (step: Step, option: 'key' | 'unique' | 'undo'): boolean =>
     !!step[option] && !(before.steps.get(step.id) ?? step)[option]

@@ -16,10 +16,9 @@ import {
 } from '../reading/plan.ts'
 import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
 import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
-import type { Change } from './apply-changes.ts'
+import type { DesignChange } from './apply-changes.ts'
 import {
   type Candidate,
-  type Case,
   clientsOf,
   databasesOf,
   keysFor,
@@ -27,6 +26,7 @@ import {
   ofKind,
   onParts,
   onSteps,
+  type RemedyInput,
   repeatable,
   roundUp,
   stepsCallingPart,
@@ -34,7 +34,7 @@ import {
   type Tactic,
 } from './tactic.ts'
 
-const promisedSteps = (problem: Case, pick: (promise: DataPromise) => readonly string[]): readonly Step[] =>
+const promisedSteps = (problem: RemedyInput, pick: (promise: DataPromise) => readonly string[]): readonly Step[] =>
   problem.promises.flatMap(promise =>
     pick(promise).flatMap(name => [
       ...effectsNamed(problem.plan, promise.request, name),
@@ -42,8 +42,9 @@ const promisedSteps = (problem: Case, pick: (promise: DataPromise) => readonly s
     ]),
   )
 
-const triggersOf = (problem: Case) => promisedSteps(problem, promise => ('every' in promise ? [promise.every] : []))
-const wantedOf = (problem: Case) => [
+const triggersOf = (problem: RemedyInput) =>
+  promisedSteps(problem, promise => ('every' in promise ? [promise.every] : []))
+const wantedOf = (problem: RemedyInput) => [
   ...promisedSteps(problem, promise =>
     Object.entries(promise).flatMap(([key, name]) =>
       ['has', 'keeps', 'withinStock'].includes(key) ? String(name) : [],
@@ -51,8 +52,10 @@ const wantedOf = (problem: Case) => [
   ),
   ...promisedWritesOf(problem),
 ]
-const promisedReadsOf = ({ plan, promises }: Case) => promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
-const promisedWritesOf = (problem: Case) => promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read))
+const promisedReadsOf = ({ plan, promises }: RemedyInput) =>
+  promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
+const promisedWritesOf = (problem: RemedyInput) =>
+  promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read))
 
 /** Whether the file has one right after the other, so that no step of the business lies between them. */
 const areNeighbours = (first: Step, second: Step): boolean =>
@@ -62,13 +65,13 @@ const areNeighbours = (first: Step, second: Step): boolean =>
 const handlesFailure = ({ optional, otherwise }: Step): boolean => optional || otherwise.length > 0
 
 /** The transaction gets the options of the first write, but must not cut the timeout of the second. */
-const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly Change[] => [
+const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly DesignChange[] => [
   ...onSteps(timeoutMs > first.timeoutMs ? [first] : [], { timeoutMs }),
   { step: path, commitWith: first.path },
 ]
 
 /** The save of the record at which a repeat has stopped. */
-const markerOf = (problem: Case): Step | undefined =>
+const markerOf = (problem: RemedyInput): Step | undefined =>
   stepsOf(problem).find(
     ({ action, name }) => action === 'save' && problem.blamed.some(step => step.stopIfDone && step.name === name),
   )
@@ -80,7 +83,7 @@ const canRefuse = ({ action, at }: Step): boolean =>
  * Whether `work` may happen without the record. That takes one which locks nothing and is read only to stop a repeat.
  * The request's real record has to be in another database by then, and nothing may be left to refuse.
  */
-const isMereMarker = (problem: Case, marker: Step, work: readonly Step[]): boolean =>
+const isMereMarker = (problem: RemedyInput, marker: Step, work: readonly Step[]): boolean =>
   !marker.stopIfDone &&
   !marker.undo &&
   [...problem.plan.steps.values()].every(step => step === marker || step.name !== marker.name || step.stopIfDone) &&
@@ -93,7 +96,7 @@ const isMereMarker = (problem: Case, marker: Step, work: readonly Step[]): boole
 /** A queue's usual default, which lets a few deliveries outlast a restart or a failover. */
 const PATIENT_REDELIVERY_MS = 30_000
 
-const limitedQueuesOf = (problem: Case) =>
+const limitedQueuesOf = (problem: RemedyInput) =>
   ofKind(
     'queue',
     stepsOf(problem).map(({ at }) => at),
@@ -115,7 +118,7 @@ const longerVisibility: Tactic = problem => ({
 })
 
 /** Making a repeat harmless would otherwise hide a queue that hands out its jobs too soon. */
-const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate => {
+const withLongerVisibility = (problem: RemedyInput, candidate: Candidate): Candidate => {
   const { changes } = longerVisibility(problem)
   return changes.length === 0
     ? candidate
@@ -140,7 +143,7 @@ const commitTogether: Tactic = problem => {
   }
 }
 
-const semiSynchronous = (problem: Case): readonly Change[] =>
+const semiSynchronous = (problem: RemedyInput): readonly DesignChange[] =>
   onParts(databasesOf(problem), ({ machines }) => ({
     count: Math.max(3, machines.length),
     replication: 'semi-synchronous',

@@ -5,19 +5,19 @@ import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import type { DataPromise } from '../reading/demands.ts'
 import {
   behind,
+  type DesignPlan,
   flatten,
   makesCalls,
   type Part,
-  type Plan,
   requestOf,
   type Step,
   withAncestors,
 } from '../reading/plan.ts'
-import type { Change, Settings } from './apply-changes.ts'
+import type { DesignChange, Settings } from './apply-changes.ts'
 
 /** What a remedy has to go by. */
-export interface Case {
-  readonly plan: Plan
+export interface RemedyInput {
+  readonly plan: DesignPlan
   readonly part: Part
   /** The kinds of request that came to harm. */
   readonly requests: readonly string[]
@@ -29,7 +29,7 @@ export interface Case {
 export interface Candidate {
   /** What to do, as an imperative without a full stop. */
   readonly says: string
-  readonly changes: readonly Change[]
+  readonly changes: readonly DesignChange[]
   /** The steps that can run more often with it. */
   readonly repeats?: readonly Step[]
   /** The name of a record that an unconfirmed request may then lack. */
@@ -38,20 +38,20 @@ export interface Candidate {
   readonly isLastResort?: boolean
 }
 
-export type Tactic = (problem: Case) => Candidate
+export type Tactic = (problem: RemedyInput) => Candidate
 
 export const roundUp = (value: number): number => {
   const unit = [10_000, 1000, 100, 10].find(power => value >= (power < 1000 ? power : 10 * power)) ?? 1
   return Math.ceil(value / unit) * unit
 }
 
-export const onSteps = (steps: readonly Step[], set: Settings | ((step: Step) => Settings)): readonly Change[] =>
+export const onSteps = (steps: readonly Step[], set: Settings | ((step: Step) => Settings)): readonly DesignChange[] =>
   steps.map(step => ({ step: step.path, set: typeof set === 'function' ? set(step) : set }))
 
 export const onParts = <Each extends Part>(
   parts: readonly Each[],
   set: Settings | ((part: Each) => Settings),
-): readonly Change[] =>
+): readonly DesignChange[] =>
   [...new Set(parts)].map(part => ({ part: part.name, set: typeof set === 'function' ? set(part) : set }))
 
 export const ofKind = <Kind extends Part['kind']>(kind: Kind, parts: readonly Part[]) =>
@@ -60,26 +60,26 @@ export const ofKind = <Kind extends Part['kind']>(kind: Kind, parts: readonly Pa
 export const namesOf = (steps: readonly Step[]): string =>
   joinWithAnd([...new Set(steps.map(({ name, action }) => `the ${action === 'commit' ? 'transaction' : name}`))])
 
-export const stepsOf = ({ plan, requests }: Case): readonly Step[] =>
+export const stepsOf = ({ plan, requests }: RemedyInput): readonly Step[] =>
   requests.flatMap(name => requestOf(plan, name).allSteps)
 
-export const clientsOf = ({ plan, requests }: Case) => requests.map(name => requestOf(plan, name).clients)
+export const clientsOf = ({ plan, requests }: RemedyInput) => requests.map(name => requestOf(plan, name).clients)
 
 /** The steps that call the part, without those that a commit carries. */
 export const stepsCallingPart = (
-  problem: Case,
+  problem: RemedyInput,
   steps: readonly Step[] = [...stepsOf(problem), ...problem.blamed],
 ): readonly Step[] =>
   [...new Set(steps)].filter(
     step => makesCalls(step) && step.at !== step.runner && [step.at, step.target].includes(problem.part),
   )
 
-export const databasesOf = ({ plan, part }: Case) => ofKind('database', [behind(plan, part)])
+export const databasesOf = ({ plan, part }: RemedyInput) => ofKind('database', [behind(plan, part)])
 
 const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
 
 /** A read of a shared value has no use for the request's id. */
-export const keysFor = (steps: readonly Step[]): readonly Change[] =>
+export const keysFor = (steps: readonly Step[]): readonly DesignChange[] =>
   onSteps(
     flatten(steps)
       .filter(({ action, record }) => action !== 'read' || record)
@@ -88,7 +88,7 @@ export const keysFor = (steps: readonly Step[]): readonly Change[] =>
     { key: true },
   )
 
-export const repeatable = (steps: readonly Step[]): readonly Change[] => {
+export const repeatable = (steps: readonly Step[]): readonly DesignChange[] => {
   const unconstrained = flatten(steps).filter(({ action, unique }) => action === 'save' && !unique)
   return [...keysFor(steps), ...onSteps(unconstrained, { unique: null })]
 }

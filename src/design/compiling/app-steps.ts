@@ -2,6 +2,7 @@
 import type { AppStep } from '../../engine/protocols/services/app-options.ts'
 import { type Day, stockOn } from '../reading/demands.ts'
 import {
+  type DesignPlan,
   distanceMsOf,
   failsOver,
   hasNoPrimary,
@@ -9,19 +10,18 @@ import {
   isReplicated,
   type Machine,
   type Part,
-  type Plan,
   replicationOf,
   type Step,
 } from '../reading/plan.ts'
 
-const rankOf = (plan: Plan, from: Machine, to: Machine): number =>
+const rankOf = (plan: DesignPlan, from: Machine, to: Machine): number =>
   to.place === from.place ? -1 : distanceMsOf(plan, from, to)
 
-export const nearestFirst = (plan: Plan, from: Machine, part: Part): readonly Machine[] =>
+export const nearestFirst = (plan: DesignPlan, from: Machine, part: Part): readonly Machine[] =>
   part.machines.toSorted((a, b) => rankOf(plan, from, a) - rankOf(plan, from, b))
 
 /** How many of a part's machines are equally near, and so share the load of one caller. */
-export const countNearest = (plan: Plan, from: Machine, { machines }: Part): number => {
+export const countNearest = (plan: DesignPlan, from: Machine, { machines }: Part): number => {
   const ranks = machines.map(to => rankOf(plan, from, to))
   return ranks.filter(rank => rank === Math.min(...ranks)).length
 }
@@ -45,7 +45,7 @@ const listOf = (step: Step): string => {
   return parent.otherwise.includes(step) ? fallbackListOf(parent) : innerListOf(parent)
 }
 
-const routingOf = (plan: Plan, machine: Machine, { action, at, primary }: Step): Partial<AppStep> => ({
+const routingOf = (plan: DesignPlan, machine: Machine, { action, at, primary }: Step): Partial<AppStep> => ({
   ...(action === 'read' && readsNearestReplica(at) && { readFrom: 'nearest' }),
   ...(action === 'read' && (primary || spreadsReads(at)) && { readFrom: primary ? 'primary' : 'any' }),
   ...(hasNoPrimary(at) && at.machines[0]?.place !== undefined && { startOver: true }),
@@ -55,7 +55,11 @@ const routingOf = (plan: Plan, machine: Machine, { action, at, primary }: Step):
 })
 
 /** The steps that one app server runs. */
-export const appStepsOf = (plan: Plan, machine: Machine, day: Pick<Day, 'stock' | 'derived'>): readonly AppStep[] =>
+export const appStepsOf = (
+  plan: DesignPlan,
+  machine: Machine,
+  day: Pick<Day, 'stock' | 'derived'>,
+): readonly AppStep[] =>
   [...plan.steps.values()]
     .filter(({ runner }) => runner === machine.part)
     .map(step => {

@@ -8,11 +8,11 @@ import type { Call } from '../../engine/protocols/shared/call.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../engine/sim/spec.ts'
 import type { ByzantineContext, ByzantineStrategy } from '../../engine/sim/strategy.ts'
 import {
+  type DesignPlan,
   distanceMsOf,
   idsOf,
   isReplicated,
   type Machine,
-  type Plan,
   partsOfKind,
   stepsToFail,
 } from '../reading/plan.ts'
@@ -22,7 +22,7 @@ import { type TracedMessage, tracedProtocol } from './traced-protocol.ts'
 export const LOCAL_LATENCY_MS = { uniform: { min: 1, max: 2 } } as const
 
 /** The first request waits until every database has elected its leader. */
-export const openingMsOf = (plan: Plan): number => {
+export const openingMsOf = (plan: DesignPlan): number => {
   const elections = partsOfKind(plan, 'database').filter(({ replication }) => replication === 'majority')
   const roundsMs = 4 * Math.max(0, ...Object.values(plan.design.distances ?? {}))
   return Math.max(
@@ -31,7 +31,7 @@ export const openingMsOf = (plan: Plan): number => {
   )
 }
 
-export const latencyOf = (plan: Plan, from: Machine, to: Machine, extraMs = 0): LinkSpec['latencyMs'] => {
+export const latencyOf = (plan: DesignPlan, from: Machine, to: Machine, extraMs = 0): LinkSpec['latencyMs'] => {
   const distanceMs = distanceMsOf(plan, from, to)
   const { min, max } = LOCAL_LATENCY_MS.uniform
   return distanceMs > 0 ? distanceMs + extraMs : { uniform: { min: min + extraMs, max: max + extraMs } }
@@ -43,7 +43,7 @@ const failureOf = (message: Json, reason: string): Json | undefined => {
 }
 
 /** What the host of a crashed process answers. Only a queue with a limit on its deliveries has to hear of it. */
-const refusalOf = ({ steps }: Plan, message: Json): Json | undefined => {
+const refusalOf = ({ steps }: DesignPlan, message: Json): Json | undefined => {
   const content = message as unknown as TracedMessage
   if (content.t !== 'deliver') return failureOf(message, CONNECTION_REFUSED)
   const queue = steps.get(content.step ?? '')?.at
@@ -91,7 +91,7 @@ const protocolNamed = (name: string): AnyProtocol => {
   return protocol
 }
 
-const nodeOf = (plan: Plan, machine: Machine, day: DaySetup): NodeSpec => {
+const nodeOf = (plan: DesignPlan, machine: Machine, day: DaySetup): NodeSpec => {
   const { protocol, config } = setupOf(plan, machine, day)
   return {
     ...nodeDefaults,
@@ -105,7 +105,7 @@ const nodeOf = (plan: Plan, machine: Machine, day: DaySetup): NodeSpec => {
   }
 }
 
-export const distantLinksOf = (plan: Plan): { readonly [link: string]: { readonly latencyMs: number } } => {
+export const distantLinksOf = (plan: DesignPlan): { readonly [link: string]: { readonly latencyMs: number } } => {
   const machines = plan.design.distances === undefined ? [] : [...plan.machines.values()]
   return Object.fromEntries(
     machines.flatMap(from =>
@@ -119,7 +119,7 @@ export const distantLinksOf = (plan: Plan): { readonly [link: string]: { readonl
 /** Clients give up by their own timers. */
 const NO_DEADLINE_US = 1e15
 
-const compile = (plan: Plan, day: DaySetup): Omit<SimSpec, 'seed'> => ({
+const compile = (plan: DesignPlan, day: DaySetup): Omit<SimSpec, 'seed'> => ({
   nodes: [...plan.machines.values()].map(machine => nodeOf(plan, machine, day)),
   network: { ...defaultLinkSpec, latencyMs: LOCAL_LATENCY_MS },
   links: distantLinksOf(plan),
@@ -138,10 +138,10 @@ const compile = (plan: Plan, day: DaySetup): Omit<SimSpec, 'seed'> => ({
   refusalOf: message => refusalOf(plan, message),
 })
 
-const specs = new WeakMap<Plan, Map<string, SimSpec>>()
+const specs = new WeakMap<DesignPlan, Map<string, SimSpec>>()
 
 /** A request is an operation whose key is the request's name. */
-export const specOf = (plan: Plan, seed: number, day: DaySetup): SimSpec => {
+export const specOf = (plan: DesignPlan, seed: number, day: DaySetup): SimSpec => {
   const known = specs.get(plan) ?? new Map<string, SimSpec>()
   const key = JSON.stringify([seed, day.stock, day.derived?.topUps, day.lastsMs === 0])
   const spec = known.get(key) ?? { ...compile(plan, day), seed }

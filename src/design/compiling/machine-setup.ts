@@ -11,11 +11,11 @@ import {
   type Cache,
   type Clients,
   type Database,
+  type DesignPlan,
   distanceMsOf,
   isReplicated,
   type Machine,
   type Part,
-  type Plan,
   partOf,
   partsOfKind,
   patienceMsOf,
@@ -50,7 +50,7 @@ const MIN_CACHE_TIMEOUT_MS = 450
 
 export const heartbeatMsOf = ({ failoverMs }: Database): number => Math.min(MAX_HEARTBEAT_MS, failoverMs / 4)
 
-export const cacheTimeoutMsOf = (plan: Plan, cache: Cache): number => {
+export const cacheTimeoutMsOf = (plan: DesignPlan, cache: Cache): number => {
   const timeoutsMs = [...plan.steps.values()].filter(({ at }) => at === cache).map(({ timeoutMs }) => timeoutMs)
   return Math.max(MIN_CACHE_TIMEOUT_MS, CACHE_SHARE_OF_TIMEOUT * Math.max(0, ...timeoutsMs))
 }
@@ -64,7 +64,7 @@ export const eventCostMsOf = (part: Part): number =>
  * never queues behind its own queries. Undefined for any other.
  */
 export const burstOf = (
-  { steps }: Plan,
+  { steps }: DesignPlan,
   part: Database,
   slowdown = 1,
 ): { readonly burst: number; readonly burstMs: number } | undefined => {
@@ -74,10 +74,10 @@ export const burstOf = (
   return { burst: (1 + calls) * eventsPerCall, burstMs: slowdown * part.capacity.queryMs }
 }
 
-const serversOf = (plan: Plan, from: Machine, part: string): readonly NodeId[] =>
+const serversOf = (plan: DesignPlan, from: Machine, part: string): readonly NodeId[] =>
   nearestFirst(plan, from, partOf(plan, part)).map(({ id }) => id)
 
-const databaseSetup = (plan: Plan, machine: Machine, part: Database): MachineSetup => {
+const databaseSetup = (plan: DesignPlan, machine: Machine, part: Database): MachineSetup => {
   const { replication, capacity, merges, failoverMs, machines } = part
   const isLocal = part.reads !== 'latest'
   const heartbeatMs = heartbeatMsOf(part)
@@ -129,7 +129,7 @@ const databaseSetup = (plan: Plan, machine: Machine, part: Database): MachineSet
   }
 }
 
-const clientSetup = (plan: Plan, machine: Machine, part: Clients): MachineSetup => {
+const clientSetup = (plan: DesignPlan, machine: Machine, part: Clients): MachineSetup => {
   const { to, timeoutMs, retries, keys, backoff } = part
   const spreadOver = countNearest(plan, machine, partOf(plan, to))
   const config = {
@@ -145,7 +145,7 @@ const clientSetup = (plan: Plan, machine: Machine, part: Clients): MachineSetup 
   return { protocol: 'client', config }
 }
 
-const appSetup = (plan: Plan, machine: Machine, part: App, day: DaySetup): MachineSetup => {
+const appSetup = (plan: DesignPlan, machine: Machine, part: App, day: DaySetup): MachineSetup => {
   const [broker = '', ...moreBrokers] = partsOfKind(plan, 'queue')
     .filter(({ consumers }) => consumers.includes(part.name))
     .map(({ name }) => name)
@@ -169,7 +169,7 @@ const appSetup = (plan: Plan, machine: Machine, part: App, day: DaySetup): Machi
   return { protocol: 'app', config }
 }
 
-export const setupOf = (plan: Plan, machine: Machine, day: DaySetup = {}): MachineSetup => {
+export const setupOf = (plan: DesignPlan, machine: Machine, day: DaySetup = {}): MachineSetup => {
   const { part } = machine
   switch (part.kind) {
     case 'clients':

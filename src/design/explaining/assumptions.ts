@@ -6,12 +6,12 @@ import { formatDuration } from '../../engine/kernel/time.ts'
 import { type Demands, isAboutReads } from '../reading/demands.ts'
 import {
   carrierOf,
+  type DesignPlan,
   failsOver,
   flatten,
   hasPrimaryAndReplicas,
   isGroup,
   type Part,
-  type Plan,
   partsOfKind,
   type Step,
   takeoverNeedsMajority,
@@ -24,7 +24,7 @@ const namesOf = (parts: readonly Part[]): string => joinWithAnd([...new Set(part
 const about = (parts: readonly Part[], sentence: (names: string) => string): readonly string[] =>
   parts.length > 0 ? [sentence(namesOf(parts))] : []
 
-const assumptionsOfBalancers = (plan: Plan): readonly string[] => {
+const assumptionsOfBalancers = (plan: DesignPlan): readonly string[] => {
   const balancers = partsOfKind(plan, 'balancer')
   return [
     ...about(
@@ -35,7 +35,7 @@ const assumptionsOfBalancers = (plan: Plan): readonly string[] => {
   ]
 }
 
-export const assumptionsOf = (plan: Plan, { promises }: Pick<Demands, 'promises'>): readonly string[] => {
+export const assumptionsOf = (plan: DesignPlan, { promises }: Pick<Demands, 'promises'>): readonly string[] => {
   const withPrimary = partsOfKind(plan, 'database').filter(hasPrimaryAndReplicas)
   const targetsOf = (applies: (step: Step) => boolean): readonly Part[] =>
     promises.length === 0 ? [] : [...plan.steps.values()].filter(applies).map(({ target }) => target)
@@ -93,7 +93,7 @@ export const assumptionsOf = (plan: Plan, { promises }: Pick<Demands, 'promises'
 const UNITS: { readonly [field: string]: (value: number) => string } = { workers: String, retries: String }
 
 /** The figures that the file leaves out, as `workers: 16 (api, worker)`. */
-export const defaultsOf = (plan: Plan): readonly string[] => {
+export const defaultsOf = (plan: DesignPlan): readonly string[] => {
   const ofParts = [...plan.parts.values()].flatMap(part =>
     ['timeoutMs', 'workers', 'takesMs', 'ttlMs', 'redeliverMs', ...(failsOver(part) ? ['failoverMs'] : [])]
       .filter(field => field in part && !(field in fieldsOf(plan.design.parts[part.name])))
@@ -114,7 +114,7 @@ export const defaultsOf = (plan: Plan): readonly string[] => {
 }
 
 /** The parts that no request reaches. */
-export const unusedPartsOf = ({ parts, requests, wires }: Plan): readonly Part[] => {
+export const unusedPartsOf = ({ parts, requests, wires }: DesignPlan): readonly Part[] => {
   const reached = new Set<Part>([...requests.values()].map(({ clients }) => clients))
   for (const part of reached)
     for (const { from, to } of wires) {

@@ -20,7 +20,7 @@ import {
   wasRedirected,
   wasRefused,
 } from '../running/spans.ts'
-import { type Diagnosis, firstCause, type Moment, type Rules } from './diagnosis.ts'
+import { type Diagnosis, firstCause, type Rules, type StampedSentence } from './diagnosis.ts'
 import {
   causeAtDatabase,
   causeOfLoss,
@@ -280,7 +280,7 @@ const needs = ({ request }: RequestTrace, part: Part): boolean =>
   request.allSteps.some(step => step.isAwaited && (step.at === part || step.target === part))
 
 /** An outage is told anyway, but an error or a lost message befalls one call. */
-const tellOthersFailure = ({ mechanism, span }: Diagnosis): readonly Moment[] => {
+const tellOthersFailure = ({ mechanism, span }: Diagnosis): readonly StampedSentence[] => {
   const stamp = mechanism === 'errors' ? span?.finished : mechanism === 'message-lost' && span?.loss
   if (!span || !stamp) return []
   const { called } = span.to.part
@@ -315,7 +315,7 @@ interface Blockage {
   readonly wait: Occupation['waits'][number]
   /** Why the workers had to wait. */
   readonly cause: Diagnosis
-  readonly background: readonly Moment[]
+  readonly background: readonly StampedSentence[]
 }
 
 /**

@@ -5,7 +5,7 @@ import { type Aftermath, aftermathOf } from '../judging/aftermath.ts'
 import { breachesOf } from '../judging/audit.ts'
 import { type Backlog, backlogsOf, peakBacklogsOf } from '../judging/backlogs.ts'
 import type { Harm } from '../judging/harm.ts'
-import { unrecoveredOf, type Verdict } from '../judging/judge-run.ts'
+import { type DesignRunVerdict, unrecoveredOf } from '../judging/judge-run.ts'
 import { type PeakLoad, peakLoadsOf } from '../judging/peak-loads.ts'
 import { type Share, shareOf } from '../judging/shares.ts'
 import type { DataPromise } from '../reading/demands.ts'
@@ -13,9 +13,9 @@ import type { DesignRun } from '../running/run-scenario.ts'
 import { diagnose } from './diagnose.ts'
 import type { DiagnosedHarm } from './diagnosis.ts'
 import type { Mechanism } from './mechanisms.ts'
-import { type Story, storyOf } from './story.ts'
+import { type RequestStory, storyOf } from './story.ts'
 
-export interface Cause {
+export interface HarmCause {
   readonly mechanism: Mechanism
   readonly part: string
   readonly count: number
@@ -23,18 +23,18 @@ export interface Cause {
 
 export interface ExplainedShare extends Share {
   /** The main one first. */
-  readonly causes: readonly Cause[]
+  readonly causes: readonly HarmCause[]
 }
 
 /** One cause of a run's failure, with a request that shows it. */
-export interface Example extends Omit<Cause, 'count'> {
+export interface Example extends Omit<HarmCause, 'count'> {
   /** Null if the harm is that requests were not served, or would not be for long. */
   readonly promise: DataPromise | null
   /** The kind of that request, and the step at which it went wrong, if there is one. */
   readonly request: string
   readonly step: string | null
   readonly scenario: Scenario
-  readonly story: Story
+  readonly story: RequestStory
 }
 
 /** A promise that survives faults only up to some length. */
@@ -43,7 +43,7 @@ export interface Bound {
   readonly holdsMs: number
   readonly fault: LongFaultRun
   /** What breaks it when the fault lasts a second longer. Null if no longer one could be run. */
-  readonly cause: Pick<Cause, 'mechanism' | 'part'> | null
+  readonly cause: Pick<HarmCause, 'mechanism' | 'part'> | null
 }
 
 /** The figures of one run: the one that failed, or else the first, so that designs are compared with the same seed. */
@@ -58,11 +58,11 @@ export interface DayResult extends Aftermath {
   readonly backlogs: readonly Backlog[]
   /** Jobs that have to wait for the end of a peak, which fails no day. */
   readonly queued: readonly Backlog[]
-  readonly broken: readonly (Cause & { readonly says: string })[]
+  readonly broken: readonly (HarmCause & { readonly says: string })[]
   /** The promises that were broken on a day on which their owner accepts that. */
   readonly excused: readonly DataPromise[]
   readonly tested: readonly DataPromise[]
-  readonly exempted: Verdict['exempted']
+  readonly exempted: DesignRunVerdict['exempted']
   /** At most one for each promise. Only the aimed faults have any. */
   readonly bounds: readonly Bound[]
   /** One for each promise and cause, and one for each kind of request that fell short. The most telling comes first. */
@@ -93,7 +93,7 @@ const groupByCause = (run: DesignRun, harms: readonly Harm[]): readonly Group[] 
   return nearSide && groups[0]?.[0].mechanism === 'partitioned' ? [...new Set([nearSide, ...groups])] : groups
 }
 
-const causeOf = (group: Group): Cause => ({
+const causeOf = (group: Group): HarmCause => ({
   mechanism: group[0].mechanism,
   part: group[0].part.name,
   count: group.length,
@@ -126,7 +126,7 @@ export const findHarm = (
 /** `isTold` says of an example's key that its story is known already, which saves telling it again. */
 export const resultOf = (
   run: DesignRun,
-  verdict: Verdict,
+  verdict: DesignRunVerdict,
   isTold: (key: string) => boolean = () => false,
 ): DayResult => {
   const { scenario } = run

@@ -2,11 +2,11 @@ import { joinWithAnd, joinWithOr } from '../../engine/kernel/join-words.ts'
 import { withArticle } from '../../engine/kernel/plural.ts'
 import { formatDuration } from '../../engine/kernel/time.ts'
 import { CONFIRMED, type DataPromise, isAboutReads } from '../reading/demands.ts'
-import { type Plan, requestOf } from '../reading/plan.ts'
+import { type DesignPlan, requestOf } from '../reading/plan.ts'
 import { effectGroupsNamed, namesIn } from '../reading/promised-steps.ts'
 
 /** What is really checked for a promise, whatever its sentence says. */
-export const describeRule = (plan: Plan, promise: DataPromise): string => {
+export const describeRule = (plan: DesignPlan, promise: DataPromise): string => {
   const { request } = promise
   const effect = (name: string, join = joinWithOr): string => {
     const takes = requestOf(plan, request).allSteps.filter(step => step.action === 'take' && step.name === name)

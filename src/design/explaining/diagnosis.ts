@@ -6,7 +6,7 @@ import type { RequestTrace, Span, Stamp } from '../running/spans.ts'
 import type { Mechanism } from './mechanisms.ts'
 
 /** A sentence of a story. */
-export interface Moment extends Stamp {
+export interface StampedSentence extends Stamp {
   readonly text: string
 }
 
@@ -19,7 +19,7 @@ export interface Diagnosis {
   /** The step to look at, if it is not that of `span`. It can be another request's. */
   readonly step?: Step | null | undefined
   /** What the mass of other requests did to bring this about. */
-  readonly background?: readonly Moment[]
+  readonly background?: readonly StampedSentence[]
   /** What is wrong in the end, in a sentence. By default, a story lists what the stores and providers hold. */
   readonly ending?: (customer: string) => string
 }

@@ -16,9 +16,9 @@ import {
 } from '../reading/plan.ts'
 import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { type Job, lineOf, notesOf, type Span, wasRedirected } from '../running/spans.ts'
+import { type EnqueuedJob, lineOf, notesOf, type Span, wasRedirected } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
-import { type Diagnosis, firstCause, type Moment, type Rules } from './diagnosis.ts'
+import { type Diagnosis, firstCause, type Rules, type StampedSentence } from './diagnosis.ts'
 
 /** Something that takes this many times as long as the file says has been slowed down. */
 export const SLOW_FACTOR = 1.5
@@ -85,7 +85,7 @@ export const causeOfOutage = (run: DesignRun, machine: Machine, period: Period, 
 }
 
 /** A healthy job can use up its deliveries on machines that a poison job crashes. */
-export const causeOfDeadLetter = (run: DesignRun, { step, deliveries, deadLetter }: Job): Diagnosis => {
+export const causeOfDeadLetter = (run: DesignRun, { step, deliveries, deadLetter }: EnqueuedJob): Diagnosis => {
   const last = deliveries.at(-1)
   const crash = last && causeOfOutage(run, last.to, { fromUs: last.sent.atUs, toUs: deadLetter?.atUs ?? run.endUs })
   return crash?.mechanism === 'poison-job' ? crash : { mechanism: 'dead-letter', part: step.at }
@@ -205,7 +205,7 @@ const backlogOf = (run: DesignRun, span: Span, fromUs: number): Backlog => {
   }
 }
 
-const tellBacklog = ({ to, sent }: Span, { queries, busyUs }: Backlog, whose: string): Moment => {
+const tellBacklog = ({ to, sent }: Span, { queries, busyUs }: Backlog, whose: string): StampedSentence => {
   const shift = busyUs < 1_000_000 ? '' : `has had no break for ${(busyUs / 1_000_000).toFixed(1)} s, and `
   return { ...sent, text: `${to.id} ${shift}has a queue of ${formatCount(queries.length, 'query', 'queries')}${whose}` }
 }

@@ -10,12 +10,12 @@ import type { Backlog } from '../judging/backlogs.ts'
 import type { LoadSource, PeakLoad } from '../judging/peak-loads.ts'
 import { type Remark, type Share, withinMsOf } from '../judging/shares.ts'
 import { type Day, type Demands, servedOn } from '../reading/demands.ts'
-import { type Database, type Part, type Plan, partOf, requestOf } from '../reading/plan.ts'
+import { type Database, type DesignPlan, type Part, partOf, requestOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { callsOf } from '../reading/step-times.ts'
 import { MAX_EVENTS_PER_RUN } from '../running/run-scenario.ts'
-import { type Cause, type DayResult, type Example, isUndecided } from './day-result.ts'
+import { type DayResult, type Example, type HarmCause, isUndecided } from './day-result.ts'
 import { describeBound, describeLongFault } from './describe-long-faults.ts'
 import { describePatience, describeShare } from './facts.ts'
 import { type Mechanism, mechanismTextsOf } from './mechanisms.ts'
@@ -44,7 +44,7 @@ export interface DayExplanation {
 }
 
 /** Less than a second is worth a remark only where there is a time limit. */
-const describeSlowest = (plan: Plan, { slowestMs, request }: Share, day: Day): string => {
+const describeSlowest = (plan: DesignPlan, { slowestMs, request }: Share, day: Day): string => {
   const until = requestOf(plan, request).allSteps.some(step => step.action === 'enqueue')
     ? ' with its queued steps'
     : ''
@@ -52,7 +52,7 @@ const describeSlowest = (plan: Plan, { slowestMs, request }: Share, day: Day): s
   return (withinMsOf(day, request) ?? Infinity) < 1000 ? `; the slowest took ${Math.round(slowestMs)} ms` : ''
 }
 
-const describeRemark = (plan: Plan, { kind, part, count }: Remark): string => {
+const describeRemark = (plan: DesignPlan, { kind, part, count }: Remark): string => {
   const { called } = partOf(plan, part)
   switch (kind) {
     case 'retried':
@@ -75,7 +75,7 @@ const describeRemark = (plan: Plan, { kind, part, count }: Remark): string => {
 }
 
 /** Causes at different parts can read the same, and are then counted together. */
-export const describeCauses = (design: Design, causes: readonly Cause[]): readonly string[] =>
+export const describeCauses = (design: Design, causes: readonly HarmCause[]): readonly string[] =>
   [...groupBy(causes, cause => mechanismTextsOf(design, cause).cause)].map(
     ([text, group]) => `${sum(group.map(({ count }) => count))} ${text}`,
   )
@@ -83,7 +83,7 @@ export const describeCauses = (design: Design, causes: readonly Cause[]): readon
 const LOAD_MECHANISMS: readonly Mechanism[] = ['overloaded', 'slow-reads', 'stampede', 'retry-storm']
 
 /** On a failed day, a load that overloaded nothing would be taken for the cause. */
-const relevantLoadsOf = (plan: Plan, { passes, peakLoads, shares }: DayResult): readonly PeakLoad[] => {
+const relevantLoadsOf = (plan: DesignPlan, { passes, peakLoads, shares }: DayResult): readonly PeakLoad[] => {
   const overloads = shares
     .flatMap(share => (share.passes ? [] : share.causes))
     .filter(({ mechanism }) => LOAD_MECHANISMS.includes(mechanism))
@@ -94,7 +94,7 @@ const relevantLoadsOf = (plan: Plan, { passes, peakLoads, shares }: DayResult): 
 }
 
 /** `3 reads for pages through the cache` */
-const describeSource = (plan: Plan, database: Part, { from, request, count }: LoadSource): string => {
+const describeSource = (plan: DesignPlan, database: Part, { from, request, count }: LoadSource): string => {
   if (request === null) return `${count} for replication`
   const sender = partOf(plan, from)
   if (sender.kind === 'relay') return `${count} for the outbox`
@@ -106,7 +106,7 @@ const describeSource = (plan: Plan, database: Part, { from, request, count }: Lo
 }
 
 /** Workers that wait for a database send it little more than it can handle, however much the day offers. */
-const describePeakLoad = (plan: Plan, { machine, messages, capacity, offered, sources }: PeakLoad): string => {
+const describePeakLoad = (plan: DesignPlan, { machine, messages, capacity, offered, sources }: PeakLoad): string => {
   const database = plan.machines.get(machine)?.part as Database
   const count = (amount: number): string =>
     database.capacity?.counts === 'queries' ? formatCount(amount, 'query', 'queries') : formatCount(amount, 'message')
@@ -127,7 +127,7 @@ export const describeBacklog = (design: Design, { part: name, needed, available 
     : `Work piles up: a machine of ${part.called} gets ${load} queries a second, and can handle ${available}`
 }
 
-const describeAftermath = (plan: Plan, { recovery, amplification }: Aftermath): readonly string[] => [
+const describeAftermath = (plan: DesignPlan, { recovery, amplification }: Aftermath): readonly string[] => [
   ...(amplification && amplification.calls > 1
     ? [
         `While the fault lasted, one ${amplification.request} caused up to ${amplification.calls} calls to ${partOf(plan, amplification.part).called}`,

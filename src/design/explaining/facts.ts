@@ -9,8 +9,8 @@ import { type Share, timedStepNameOf, withinMsOf } from '../judging/shares.ts'
 import type { AimedFaultKind, Day, Demands } from '../reading/demands.ts'
 import {
   carrierOf,
+  type DesignPlan,
   type Part,
-  type Plan,
   partOf,
   patienceMsOf,
   primaryWordOf,
@@ -51,7 +51,7 @@ export const describePart = (part: Part): string => {
 export const describePatience = (part: Part): string =>
   part.kind === 'clients' ? `gives up after ${formatDuration(patienceMsOf(part))}` : ''
 
-const describeBehaviour = (plan: Plan, part: Part): string => {
+const describeBehaviour = (plan: DesignPlan, part: Part): string => {
   if (part.kind === 'clients' && part.retries)
     return ` A client takes a late answer to any of its tries, and ${describePatience(part)}.`
   if (part.kind === 'app' && part.shedAbove)
@@ -85,7 +85,7 @@ const describeBehaviour = (plan: Plan, part: Part): string => {
 export const describeDistances = ({ distances = {} }: Design): readonly string[] =>
   Object.entries(distances).map(([pair, ms]) => `${pair.split('|').map(capitalise).join(' to ')} ${formatDuration(ms)}`)
 
-export const describePartInFull = (plan: Plan, part: Part): string => {
+export const describePartInFull = (plan: DesignPlan, part: Part): string => {
   const declines =
     part.kind === 'provider' && part.declinesEvery ? `, and declines 1 request in ${part.declinesEvery}` : ''
   const computes = part.kind === 'app' ? `, which compute for ${formatDuration(part.takesMs)} on each request` : ''

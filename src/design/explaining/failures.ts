@@ -3,7 +3,7 @@ import { formatCount } from '../../engine/kernel/plural.ts'
 import { jobsAround, type Machine, partOf, type Step } from '../reading/plan.ts'
 import { hasCrashedConsumer, isPoisonCrash, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { callsFor, endUsOf, type Job, jobsOf, type RequestTrace, rootsOf, type Span } from '../running/spans.ts'
+import { callsFor, type EnqueuedJob, endUsOf, jobsOf, type RequestTrace, rootsOf, type Span } from '../running/spans.ts'
 import { blame, blameTime, blameTries, causeOfWait } from './blame.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { causeOfDeadLetter, causeOfOutage } from './direct-causes.ts'
@@ -16,7 +16,7 @@ export const causeOfUnserved = (run: DesignRun, trace: RequestTrace): Diagnosis 
   blameTries(run, rootsOf(trace), trace.ended?.atUs ?? run.endUs) ?? unknownCause(trace)
 
 /** A job that only waits in its queue never meets the machines that crash, so its story needs to be told of them. */
-const withCrashes = (run: DesignRun, cause: Diagnosis, { queued }: Job, untilUs: number): Diagnosis => {
+const withCrashes = (run: DesignRun, cause: Diagnosis, { queued }: EnqueuedJob, untilUs: number): Diagnosis => {
   const crashes = run.statusChanges.filter(change => change.atUs <= untilUs && isPoisonCrash(run, change))
   const last = crashes.at(-1)
   if (cause.mechanism !== 'poison-job' || last === undefined || last.atUs < queued.atUs) return cause
@@ -25,7 +25,7 @@ const withCrashes = (run: DesignRun, cause: Diagnosis, { queued }: Job, untilUs:
 }
 
 /** For a job that its queue had not handed out. */
-const causeOfQueueing = (run: DesignRun, trace: RequestTrace, job: Job, toUs: number): Diagnosis => {
+const causeOfQueueing = (run: DesignRun, trace: RequestTrace, job: EnqueuedJob, toUs: number): Diagnosis => {
   const period = { fromUs: job.queued.atUs, toUs }
   const { machines } = partOf(run.plan, job.consumer)
   const out = [...job.step.at.machines, ...machines].find(machine => wasOut(run, machine, period))
@@ -35,7 +35,12 @@ const causeOfQueueing = (run: DesignRun, trace: RequestTrace, job: Job, toUs: nu
 }
 
 /** Why a job was not done by `untilUs`. */
-export const causeOfUnfinished = (run: DesignRun, trace: RequestTrace, job: Job, untilUs: number): Diagnosis => {
+export const causeOfUnfinished = (
+  run: DesignRun,
+  trace: RequestTrace,
+  job: EnqueuedJob,
+  untilUs: number,
+): Diagnosis => {
   const deliveries = job.deliveries.filter(({ sent }) => sent.atUs <= untilUs)
   const [first] = deliveries
   const last = deliveries.at(-1)

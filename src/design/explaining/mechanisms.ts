@@ -1,6 +1,6 @@
 import { formatSentence } from '../../engine/lab/story/sentence.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
-import { type Part, type Plan, partOf, primaryWordOf } from '../reading/plan.ts'
+import { type DesignPlan, type Part, partOf, primaryWordOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { BREACH_MECHANISMS } from './mechanisms/breaches.ts'
@@ -25,7 +25,7 @@ export const MECHANISMS = { ...FAILURE_MECHANISMS, ...BREACH_MECHANISMS, ...STAL
 export type Mechanism = keyof typeof MECHANISMS
 
 /** A page that waits for its ad has nothing to put behind a queue. It needs a shorter timeout. */
-const hasWorkToQueue = ({ requests }: Plan, part: string): boolean =>
+const hasWorkToQueue = ({ requests }: DesignPlan, part: string): boolean =>
   [...requests.values()].some(
     ({ allSteps }) =>
       allSteps.some(({ target }) => target.name === part) &&
@@ -33,7 +33,7 @@ const hasWorkToQueue = ({ requests }: Plan, part: string): boolean =>
   )
 
 /** Whether only requests that change nothing call this app, each for a part of its answer. */
-const suppliesPartOfAnswer = ({ requests }: Plan, part: Part): boolean => {
+const suppliesPartOfAnswer = ({ requests }: DesignPlan, part: Part): boolean => {
   const users = [...requests.values()].filter(
     ({ entry, allSteps }) => entry === part || allSteps.some(({ target }) => target === part),
   )
@@ -49,7 +49,7 @@ const suppliesPartOfAnswer = ({ requests }: Plan, part: Part): boolean => {
 }
 
 /** A spare machine is not always the answer to an outage. */
-const outageTextsOf = (plan: Plan, part: Part): Partial<MechanismTexts> => {
+const outageTextsOf = (plan: DesignPlan, part: Part): Partial<MechanismTexts> => {
   if (part.kind === 'provider')
     return {
       explanation:

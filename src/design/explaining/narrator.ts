@@ -1,11 +1,11 @@
 import { distanceMsOf, type Machine, type Step } from '../reading/plan.ts'
 import type { Stamp } from '../running/spans.ts'
-import type { Moment } from './diagnosis.ts'
-import type { Role, Scene } from './scene.ts'
+import type { StampedSentence } from './diagnosis.ts'
+import type { RequestScene, Role } from './scene.ts'
 import { machineNameOf, placeNameOf } from './tell-faults.ts'
 
 export interface Narrator extends Role {
-  readonly scene: Scene
+  readonly scene: RequestScene
   /** The ids that app servers gave the requests of the story, which calls them A, B and so on. */
   readonly ids: readonly string[]
 }
@@ -20,7 +20,7 @@ export const nameOf = ({ customer }: Narrator, machine: Machine): string =>
 export const whereIs = ({ scene }: Narrator, { place }: Machine): string =>
   place === undefined || scene.run.plan.places.length < 2 ? '' : ` in ${placeNameOf(place)}`
 
-export const at = (stamp: Stamp | null | undefined, text: string | null | false): readonly Moment[] =>
+export const at = (stamp: Stamp | null | undefined, text: string | null | false): readonly StampedSentence[] =>
   stamp && text ? [{ atUs: stamp.atUs, index: stamp.index, text }] : []
 
 export const membersOf = (step: Step): readonly Step[] => (step.action === 'commit' ? step.steps : [step])

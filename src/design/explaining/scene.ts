@@ -3,7 +3,7 @@
 import { groupBy } from '../../engine/kernel/group-by.ts'
 import { parseRequestId } from '../../engine/kernel/ids.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
-import { flatten, isGroup, type Machine, type Plan, type Step } from '../reading/plan.ts'
+import { type DesignPlan, flatten, isGroup, type Machine, type Step } from '../reading/plan.ts'
 import { namesIn } from '../reading/promised-steps.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import {
@@ -36,7 +36,7 @@ export interface Role {
   readonly spans: readonly Span[]
 }
 
-export interface Scene {
+export interface RequestScene {
   readonly run: DesignRun
   /** Without a mechanism for a request that came to no harm. */
   readonly harm: Pick<DiagnosedHarm, 'trace'> & Partial<DiagnosedHarm>
@@ -85,12 +85,12 @@ const tellingTries = (
 }
 
 /** Those of its promise, and that of a step within a promised call which has happened twice. */
-export const namesOf = (plan: Plan, { promise, step }: Scene['harm']): readonly string[] =>
+export const namesOf = (plan: DesignPlan, { promise, step }: RequestScene['harm']): readonly string[] =>
   promise ? [...namesIn(plan, promise), ...(step && 'once' in promise ? [step.name] : [])] : []
 
 /** One request of a scene, with what decides which of its calls are told. */
 interface Focus {
-  readonly harm: Scene['harm']
+  readonly harm: RequestScene['harm']
   readonly trace: RequestTrace
   readonly untilUs: number
   /** From `namesOf`. */
@@ -99,7 +99,7 @@ interface Focus {
   readonly blamed: readonly Span[]
 }
 
-const isAboutRepeat = ({ promise }: Scene['harm']): boolean => promise !== undefined && 'once' in promise
+const isAboutRepeat = ({ promise }: RequestScene['harm']): boolean => promise !== undefined && 'once' in promise
 
 const isAboutUnfinishedJob = ({ harm, trace }: Focus): boolean =>
   !harm.promise && trace.op.outcome === 'ok' && jobsOf(trace).some(({ done }) => done === null)
@@ -160,7 +160,7 @@ const isAside = (focus: Focus, span: Span): boolean =>
   wentWell(span) &&
   !span.children.some(child => matters(focus, child))
 
-const withCallsToTell = (plan: Plan, focus: Focus, span: Span): readonly Span[] => {
+const withCallsToTell = (plan: DesignPlan, focus: Focus, span: Span): readonly Span[] => {
   const { harm, names, blamed, untilUs } = focus
   const series = groupBy(span.children, ({ kind, step, call, from }) =>
     kind === 'delivery' ? call.id : from.part.kind === 'relay' ? call : step,
@@ -182,7 +182,7 @@ const withCallsToTell = (plan: Plan, focus: Focus, span: Span): readonly Span[] 
 
 const spansToTell = (
   { plan }: DesignRun,
-  harm: Scene['harm'],
+  harm: RequestScene['harm'],
   trace: RequestTrace,
   untilUs: number,
 ): readonly Span[] => {
@@ -194,7 +194,7 @@ const spansToTell = (
 }
 
 /** A read leaves nothing behind, so its story ends when its customer stops waiting. One delivery too many is enough. */
-const endUsOfStory = ({ trace, promise, span, stale }: Scene['harm']): number => {
+const endUsOfStory = ({ trace, promise, span, stale }: RequestScene['harm']): number => {
   if (stale && span) return Math.max(span.returned?.atUs ?? 0, span.step?.isAwaited ? (trace.ended?.atUs ?? 0) : 0)
   if (promise && 'tries' in promise && span) return (span.arrived ?? span.sent).atUs
   const leavesNothing = trace.request.allSteps.every(
@@ -206,7 +206,7 @@ const endUsOfStory = ({ trace, promise, span, stale }: Scene['harm']): number =>
 const lastUsOf = ({ sent, arrived, finished, returned, timedOut, loss, notes }: Span): number =>
   Math.max(...[sent, arrived, finished, returned, timedOut, loss, ...notes].map(stamp => stamp?.atUs ?? 0))
 
-export const sceneOf = (run: DesignRun, harm: Scene['harm']): Scene => {
+export const sceneOf = (run: DesignRun, harm: RequestScene['harm']): RequestScene => {
   const untilUs = endUsOfStory(harm)
   const ordinal = parseRequestId(harm.trace.op.id)?.ordinal ?? 0
   const roles = [harm.trace, ...(harm.others?.() ?? [])].map((trace, index) => ({

@@ -4,22 +4,22 @@ import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { capitalise } from '../../engine/lab/story/sentence.ts'
 import { isEffect } from '../reading/effects.ts'
-import { type Plan, type Step, undosOf } from '../reading/plan.ts'
+import { type DesignPlan, type Step, undosOf } from '../reading/plan.ts'
 import { countHeld, staysUndone } from '../running/holdings.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { idsInCall, jobsOf, type Span } from '../running/spans.ts'
-import type { Moment } from './diagnosis.ts'
-import { namesOf, type Scene, sceneOf } from './scene.ts'
+import type { StampedSentence } from './diagnosis.ts'
+import { namesOf, type RequestScene, sceneOf } from './scene.ts'
 import { tellCalls } from './tell-calls.ts'
 import { tellFaults } from './tell-faults.ts'
 
 /** One request and those that it met, followed through the spans of a run. */
-export interface Story {
+export interface RequestStory {
   readonly customer: string
   readonly request: string
   /** When the first of its requests was sent. A fault that still matters can come before that. */
   readonly sentUs: number
-  readonly moments: readonly Moment[]
+  readonly moments: readonly StampedSentence[]
   /** What is wrong in the end, or what the stores and providers hold; empty if the request leaves nothing behind. */
   readonly ending: string
   /** The links over which its calls went. */
@@ -29,7 +29,7 @@ export interface Story {
 const MAX_HOLDINGS_TOLD = 3
 
 /** Null unless the harm is that of a job which never ends. */
-const tellStall = ({ run, harm }: Scene): string | null => {
+const tellStall = ({ run, harm }: RequestScene): string | null => {
   const job = run.ending === 'stalled' && jobsOf(harm.trace).find(({ done, deadLetter }) => !done && !deadLetter)
   if (!job || (harm.promise && harm.mechanism !== 'stuck-job')) return null
   return job.deliveries.length > 0
@@ -37,7 +37,7 @@ const tellStall = ({ run, harm }: Scene): string | null => {
     : 'The job never gets its turn, because the jobs before it go on failing.'
 }
 
-const tellHoldings = ({ run, harm }: Scene): string => {
+const tellHoldings = ({ run, harm }: RequestScene): string => {
   const { trace, promise } = harm
   const names = namesOf(run.plan, harm)
   const effects = trace.request.allSteps.filter(
@@ -66,17 +66,17 @@ const tellHoldings = ({ run, harm }: Scene): string => {
 }
 
 /** A replica that applies its log again, or a server that hears the same twice in one instant, is no news. */
-const withoutEchoes = (moments: readonly Moment[]): readonly Moment[] =>
+const withoutEchoes = (moments: readonly StampedSentence[]): readonly StampedSentence[] =>
   [...groupBy(moments, ({ index, text }) => `${index} ${text}`).values()].map(([moment]) => moment)
 
 /** A name from the file keeps its spelling. */
-export const asSentence = ({ parts }: Plan, text: string): string => {
+export const asSentence = ({ parts }: DesignPlan, text: string): string => {
   const [first = ''] = text.split(' ')
   return parts.get(first)?.called === first ? text : capitalise(text)
 }
 
 /** The ids that app servers gave its requests, which words and pictures call A, B and so on. */
-export const idsOfScene = ({ roles }: Scene): readonly string[] => {
+export const idsOfScene = ({ roles }: RequestScene): readonly string[] => {
   // The tries that a story skips use up letters too, so that the sixth record is F.
   const liesAmong = (told: readonly Span[], { step, sent }: Span): boolean => {
     const indexes = told.filter(span => span.step === step).map(span => span.sent.index)
@@ -89,7 +89,7 @@ export const idsOfScene = ({ roles }: Scene): readonly string[] => {
 }
 
 /** Without a mechanism, it is the story of a request that came to no harm. */
-export const storyOf = (run: DesignRun, harm: Scene['harm']): Story => {
+export const storyOf = (run: DesignRun, harm: RequestScene['harm']): RequestStory => {
   const scene = sceneOf(run, harm)
   const { roles } = scene
   const spans = roles.flatMap(role => role.spans).sort((a, b) => a.sent.index - b.sent.index)

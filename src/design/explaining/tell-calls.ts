@@ -6,12 +6,12 @@ import { DECLINED, NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { isQuery } from '../reading/effects.ts'
 import {
   behind,
+  type DesignPlan,
   distanceMsOf,
   isGroup,
   isListStep,
   isReadOnly,
   type Part,
-  type Plan,
   primaryWordOf,
   type Step,
 } from '../reading/plan.ts'
@@ -20,18 +20,18 @@ import {
   answerOf,
   copiesOf,
   idsInCall,
-  type Note,
   outcomeOf,
   outputOf,
-  type Refusal,
+  type RefusedCall,
   refusalsOf,
   type Span,
+  type SpanNote,
   wasAccepted,
   wasRedirected,
   wasRefused,
   wasTakenBack,
 } from '../running/spans.ts'
-import type { Moment } from './diagnosis.ts'
+import type { StampedSentence } from './diagnosis.ts'
 import { NOTABLE_US } from './direct-causes.ts'
 import { at, letterOf, membersOf, type Narrator, nameOf, tellJourney, whereIs } from './narrator.ts'
 import { namesOf } from './scene.ts'
@@ -217,7 +217,7 @@ const tellAnswer = (narrator: Narrator, span: Span): string | null => {
   return `${server} sends ${nameOf(narrator, from)} ${value}${why}`
 }
 
-const nameOfAwaited = (plan: Plan, part: Part, isPassedOn: boolean): string =>
+const nameOfAwaited = (plan: DesignPlan, part: Part, isPassedOn: boolean): string =>
   part.kind === 'cache' && isPassedOn ? `${behind(plan, part).called}, behind ${part.called}` : part.called
 
 const tellTimeout = (narrator: Narrator, span: Span): string | null => {
@@ -232,7 +232,7 @@ const tellTimeout = (narrator: Narrator, span: Span): string | null => {
 }
 
 /** Null unless the call whose answer showed the list is told. */
-const tellList = ({ customer, spans }: Narrator, served: Span, { machine, data, index }: Note): string | null => {
+const tellList = ({ customer, spans }: Narrator, served: Span, { machine, data, index }: SpanNote): string | null => {
   const { name, from, items, left } = data
   const answered = spans.find(({ parent, returned }) => parent === served && returned?.index === index)?.step
   const step = answered && membersOf(answered).find(each => each.name === name)
@@ -246,7 +246,7 @@ const tellList = ({ customer, spans }: Narrator, served: Span, { machine, data, 
     : `${machine.id} reads the stock from ${from}, and gives ${customer} ${share}`
 }
 
-const tellNote = (narrator: Narrator, span: Span, note: Note): string | null => {
+const tellNote = (narrator: Narrator, span: Span, note: SpanNote): string | null => {
   const { run, harm } = narrator.scene
   const { plan } = run
   const { at: busyWith, age, waiting, step: stepId, value = null } = note.data
@@ -295,7 +295,7 @@ const tellNote = (narrator: Narrator, span: Span, note: Note): string | null => 
   }
 }
 
-const tellSpan = (narrator: Narrator, span: Span): readonly Moment[] => {
+const tellSpan = (narrator: Narrator, span: Span): readonly StampedSentence[] => {
   const { from, to, sent, arrived, answer, timedOut } = span
   const isLate = timedOut !== null && arrived !== null && arrived.index > timedOut.index
   const { plan, scenario } = narrator.scene.run
@@ -324,10 +324,10 @@ const tellSpan = (narrator: Narrator, span: Span): readonly Moment[] => {
   ]
 }
 
-const tellRefusal = (refusal: Refusal | undefined): string =>
+const tellRefusal = (refusal: RefusedCall | undefined): string =>
   refusal?.kind === 'declined' ? `the ${refusal.step.name} was declined` : `no ${refusal?.step.name ?? 'item'} is left`
 
-const tellEnd = (narrator: Narrator): readonly Moment[] => {
+const tellEnd = (narrator: Narrator): readonly StampedSentence[] => {
   const { customer, trace, scene, spans } = narrator
   const { op, request, ended, sent } = trace
   const last = spans.findLast(({ parent }) => parent === null)
@@ -344,7 +344,7 @@ const tellEnd = (narrator: Narrator): readonly Moment[] => {
   )
 }
 
-export const tellCalls = (narrator: Narrator): readonly Moment[] => [
+export const tellCalls = (narrator: Narrator): readonly StampedSentence[] => [
   // Within one event, a timeout comes before what it brings about.
   ...narrator.spans.flatMap(span => at(span.timedOut, tellTimeout(narrator, span))),
   ...narrator.spans.flatMap(span => tellSpan(narrator, span)),

@@ -6,11 +6,11 @@ import { withArticle } from '../../engine/kernel/plural.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { undoNameOf } from '../../engine/protocols/services/app-messages.ts'
 import { behind, type Part, primaryWordOf, replicationOf, type Step } from '../reading/plan.ts'
-import { answerOf, idInKey, type Note, nameInKey, notesOf, type RequestTrace, type Span } from '../running/spans.ts'
-import type { Moment } from './diagnosis.ts'
+import { answerOf, idInKey, nameInKey, notesOf, type RequestTrace, type Span, type SpanNote } from '../running/spans.ts'
+import type { StampedSentence } from './diagnosis.ts'
 import type { Mechanism } from './mechanisms.ts'
 import { at, letterOf, membersOf, type Narrator, tellJourney, whereIs } from './narrator.ts'
-import type { Scene } from './scene.ts'
+import type { RequestScene } from './scene.ts'
 import { LOSSES } from './tell-faults.ts'
 
 const ABOUT_COPIES: readonly (Mechanism | undefined)[] = [
@@ -37,13 +37,13 @@ const ABOUT_COPIES: readonly (Mechanism | undefined)[] = [
 ]
 
 /** Otherwise it is enough to tell that one machine stored a write. */
-const areCopiesTold = ({ run, harm }: Scene, part: Part): boolean =>
+const areCopiesTold = ({ run, harm }: RequestScene, part: Part): boolean =>
   part.machines.length > 1 && ABOUT_COPIES.includes(harm.mechanism) && behind(run.plan, harm.part ?? part) === part
 
 type ActionWithoutWrite = 'read' | 'call' | 'invoke' | 'enqueue' | 'invalidate' | 'sequence' | 'parallel' | 'commit'
 
 /** An atomic `take` is told by its answer if that arrives, because it says whether an item was left. */
-const tellStored = (narrator: Narrator, { machine, data, index }: Note, step: Step): string | null => {
+const tellStored = (narrator: Narrator, { machine, data, index }: SpanNote, step: Step): string | null => {
   const { customer, trace, scene } = narrator
   const { name, undoes } = step
   if (machine.part.kind === 'provider')
@@ -72,7 +72,7 @@ export const stepWriting = (key: Json | undefined, { step }: Span): Step | undef
   )
 
 /** A replica's note belongs to no call, so it goes to the latest that could have written its key. */
-export const writerOf = (trace: RequestTrace, note: Note): Span | undefined => {
+export const writerOf = (trace: RequestTrace, note: SpanNote): Span | undefined => {
   const writes = trace.spans.filter(
     span =>
       span.to.part === note.machine.part &&
@@ -86,7 +86,7 @@ export const writerOf = (trace: RequestTrace, note: Note): Span | undefined => {
 }
 
 /** What the machines of a database stored for the told steps, and which of their copies went missing. */
-export const tellCopies = (narrator: Narrator): readonly Moment[] => {
+export const tellCopies = (narrator: Narrator): readonly StampedSentence[] => {
   const { trace, spans } = narrator
   const applied = notesOf(trace, NOTE_TEXTS.applied)
   const stored = trace.notes.flatMap(note => {

@@ -9,9 +9,9 @@ import { isReplicated, type Machine, partOf, primaryWordOf } from '../reading/pl
 import { isPoisonCrash, lackedMajority, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import type { StatusChange } from '../running/spans.ts'
-import type { Moment } from './diagnosis.ts'
+import type { StampedSentence } from './diagnosis.ts'
 import type { Mechanism } from './mechanisms.ts'
-import type { Scene } from './scene.ts'
+import type { RequestScene } from './scene.ts'
 
 /** `europe` becomes Europe, but `us` and `eu-west` begin with abbreviations. */
 export const placeNameOf = (place: string): string =>
@@ -60,7 +60,7 @@ const fallenPlaceOf = ({ plan }: DesignRun, crashes: readonly StatusChange[]): s
 }
 
 /** An outage that was over before the first request matters only if it has left something behind. */
-const isRelevant = ({ run, harm, roles, machines, lastUs }: Scene, change: StatusChange): boolean => {
+const isRelevant = ({ run, harm, roles, machines, lastUs }: RequestScene, change: StatusChange): boolean => {
   const { machine, status, index, atUs } = change
   const isStore = machine.part.kind === 'database' || machine.part.kind === 'queue'
   const isLoss = isStore && machine.part === harm.part && LOSSES.includes(harm.mechanism)
@@ -74,7 +74,7 @@ const isRelevant = ({ run, harm, roles, machines, lastUs }: Scene, change: Statu
   return endUs >= firstUs || isLatest
 }
 
-const tellChanges = (scene: Scene): readonly Moment[] => {
+const tellChanges = (scene: RequestScene): readonly StampedSentence[] => {
   const { run } = scene
   const crashesByTime = groupBy(
     run.statusChanges.filter(({ status }) => status === 'down'),
@@ -95,7 +95,7 @@ const tellChanges = (scene: Scene): readonly Moment[] => {
 }
 
 /** What is said when the links are cut, and when they are healed. */
-const tellCut = ({ run: { plan }, machines }: Scene, { cause }: TraceEvent): readonly string[] => {
+const tellCut = ({ run: { plan }, machines }: RequestScene, { cause }: TraceEvent): readonly string[] => {
   const ends = (cause.type === 'act' ? cause.links.flat() : []).map(id => plan.machines.get(id) as Machine)
   const [from, to] = ends
   if (from === undefined || to === undefined || !ends.some(machine => machines.has(machine))) return []
@@ -122,7 +122,7 @@ const isOfKind = (kind: string, { cause }: TraceEvent): boolean => cause.type ==
 
 const linkOf = ({ cause }: TraceEvent): string => (cause.type === 'act' ? String(cause.links.map(String).sort()) : '')
 
-const tellCuts = (scene: Scene): readonly Moment[] => {
+const tellCuts = (scene: RequestScene): readonly StampedSentence[] => {
   const { interventions } = scene.run
   return interventions
     .filter(event => isOfKind('cut', event))
@@ -138,7 +138,7 @@ const tellCuts = (scene: Scene): readonly Moment[] => {
 }
 
 /** These leave no event that names them, so they are taken from the day. */
-const tellSlowness = ({ run: { plan, scenario }, machines, harm, roles }: Scene): readonly Moment[] =>
+const tellSlowness = ({ run: { plan, scenario }, machines, harm, roles }: RequestScene): readonly StampedSentence[] =>
   (scenario.day.faults ?? []).flatMap(fault => {
     if (!('slow' in fault || 'lag' in fault)) return []
     const part = partOf(plan, 'slow' in fault ? fault.slow : fault.lag)
@@ -159,7 +159,7 @@ const tellSlowness = ({ run: { plan, scenario }, machines, harm, roles }: Scene)
     return texts.map((text, turn) => ({ atUs: periodUs[turn] as number, index: 0, text }))
   })
 
-export const tellFaults = (scene: Scene): readonly Moment[] => {
+export const tellFaults = (scene: RequestScene): readonly StampedSentence[] => {
   const { run, harm, machines, lastUs } = scene
   const firstCut = run.interventions.find(event => isOfKind('cut', event) && event.atUs <= lastUs)
   const firstFault = Math.min(run.statusChanges[0]?.index ?? Infinity, firstCut?.index ?? Infinity)

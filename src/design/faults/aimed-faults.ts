@@ -9,10 +9,10 @@ import { openingMsOf } from '../compiling/compile-plan.ts'
 import { type Day, type Demands, isAboutReads, type ReadPromise } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
 import {
+  type DesignPlan,
   flatten,
   hasNoPrimary,
   type Machine,
-  type Plan,
   patienceMsOf,
   requestOf,
   type Step,
@@ -221,7 +221,7 @@ function* laterReadScenarios(aim: Aim, promise: ReadPromise, read: Step, write: 
   return [...scenarios, ...(yield* strikeScenarios(aim, { ...target, others: [next, ...last] }))]
 }
 
-const aimOf = (plan: Plan, { days, aimed: kinds }: Demands): Aim => {
+const aimOf = (plan: DesignPlan, { days, aimed: kinds }: Demands): Aim => {
   const losses = days.flatMap(({ faults = [] }) => faults).filter(fault => 'destroy' in fault)
   // As in any real replacement, the others have chosen a new primary by then.
   const replacementMsOf = ({ part }: Machine): number =>
@@ -233,7 +233,7 @@ const aimOf = (plan: Plan, { days, aimed: kinds }: Demands): Aim => {
 }
 
 /** The kinds of request whose every message is struck for these promises. */
-export const struckRequestsOf = (plan: Plan, promises: Demands['promises']): readonly string[] =>
+export const struckRequestsOf = (plan: DesignPlan, promises: Demands['promises']): readonly string[] =>
   promises.flatMap(promise => {
     if (isAboutReads(promise)) return []
     // Any request that takes from a stock can oversell it.
@@ -243,11 +243,11 @@ export const struckRequestsOf = (plan: Plan, promises: Demands['promises']): rea
   })
 
 /** For a kind of request, whether or not anything is promised about it. */
-export const scenariosAimedAt = (plan: Plan, demands: Demands, request: string): Sliced<readonly Scenario[]> =>
+export const scenariosAimedAt = (plan: DesignPlan, demands: Demands, request: string): Sliced<readonly Scenario[]> =>
   requestScenarios(aimOf(plan, demands), request)
 
 /** In series, each of which is worked out only when its turn comes. */
-export const aimedScenarios = (plan: Plan, demands: Demands): readonly Sliced<readonly Scenario[]>[] => {
+export const aimedScenarios = (plan: DesignPlan, demands: Demands): readonly Sliced<readonly Scenario[]>[] => {
   const { promises, aimed: kinds } = demands
   const aim = aimOf(plan, demands)
   const laterReads = (kinds.includes('later-reads') ? promises.filter(isAboutReads) : []).flatMap(promise =>

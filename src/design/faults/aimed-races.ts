@@ -1,7 +1,7 @@
 // What one request cannot expose: two customers who want the same cart or the last item.
 import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
-import { isListStep, type Machine, type Plan, requestOf, type Step, stepsThat } from '../reading/plan.ts'
+import { type DesignPlan, isListStep, type Machine, requestOf, type Step, stepsThat } from '../reading/plan.ts'
 import { answerOf, callsFor } from '../running/spans.ts'
 import { aimed, rehearse } from './aimed-scenario.ts'
 import { faultMsOf } from './derived-days.ts'
@@ -22,7 +22,7 @@ interface Customer {
 
 type Pair = readonly [Customer, Customer]
 
-function* customersFor(plan: Plan, step: Step): Sliced<readonly Customer[]> {
+function* customersFor(plan: DesignPlan, step: Step): Sliced<readonly Customer[]> {
   const { request } = step
   const cues = [...detourTo(step).cues, after(openingMsOf(plan), send(plan, request))]
   const [trace] = (yield* rehearse(plan, cues)).traces.values()
@@ -31,7 +31,7 @@ function* customersFor(plan: Plan, step: Step): Sliced<readonly Customer[]> {
 }
 
 /** However two requests are timed, a queue or a busy worker can keep them apart. So the first write is held up. */
-function* overlapOf(plan: Plan, rivals: readonly Step[], cues: readonly Cue[]): Sliced<readonly Scenario[]> {
+function* overlapOf(plan: DesignPlan, rivals: readonly Step[], cues: readonly Cue[]): Sliced<readonly Scenario[]> {
   const calls = [...(yield* rehearse(plan, cues)).traces.values()]
     .flatMap(trace => rivals.flatMap(step => callsFor(trace, step)))
     .filter(span => answerOf(span) === 'ok')

@@ -9,10 +9,10 @@ import { type DataPromise, type Day, isAboutReads, type ReadPromise } from '../r
 import {
   type Cache,
   carrierOf,
+  type DesignPlan,
   failsOver,
   type Machine,
   type Part,
-  type Plan,
   replicationOf,
   requestOf,
   type Step,
@@ -37,7 +37,7 @@ export interface Timing {
   readonly doneMs: number
 }
 
-export function* timingOf(plan: Plan, step: Step): Sliced<Timing> {
+export function* timingOf(plan: DesignPlan, step: Step): Sliced<Timing> {
   const run = yield* rehearse(plan, [...detourTo(step).cues, after(openingMsOf(plan), send(plan, step.request))])
   const [trace] = run.traces.values() as Iterable<RequestTrace> as [RequestTrace]
   const msUntil = (stamp: Stamp | null | undefined): number => ((stamp ?? trace.sent).atUs - trace.sent.atUs) / 1000
@@ -51,14 +51,14 @@ export function* timingOf(plan: Plan, step: Step): Sliced<Timing> {
 }
 
 /** One read from each client, and enough of them to meet every replica in turn. */
-export const readsAt = (plan: Plan, { request, target }: Step, atMs: number): readonly Cue[] => {
+export const readsAt = (plan: DesignPlan, { request, target }: Step, atMs: number): readonly Cue[] => {
   const replicas = target.kind === 'database' && target.reads === 'any' ? target.machines.length : 1
   const count = replicas * requestOf(plan, request).clients.machines.length
   return Array.from({ length: count }, (_, turn) => after(atMs, send(plan, request, turn)))
 }
 
 /** Nobody knows when a queue will hand out a write for the last time, so the value is read once more after that. */
-export const lastReadsOf = (plan: Plan, promise: ReadPromise): readonly Cue[] => {
+export const lastReadsOf = (plan: DesignPlan, promise: ReadPromise): readonly Cue[] => {
   const read = readsOf(plan, promise).find(step => writesOf(plan, step).some(({ isAwaited }) => !isAwaited))
   return read && 'freshMs' in promise
     ? [{ when: { atRest: true }, acts: [], follows: readsAt(plan, read, promise.freshMs + GAP_MS) }]
@@ -70,7 +70,7 @@ const MAX_PROBES = 12
 
 /** The newest record may always be younger than a promise allows, while older ones are missing too. */
 const olderRecordReadsOf = (
-  plan: Plan,
+  plan: DesignPlan,
   promise: Extract<ReadPromise, { freshMs: number }>,
   timesMs: readonly number[],
 ): readonly Cue[] =>
@@ -82,7 +82,11 @@ const olderRecordReadsOf = (
   )
 
 /** A value may become too old only after a derived day has ended, so it is read again then. */
-export const probesOf = (plan: Plan, { derived, lastsMs }: Day, promises: readonly DataPromise[]): readonly Cue[] => {
+export const probesOf = (
+  plan: DesignPlan,
+  { derived, lastsMs }: Day,
+  promises: readonly DataPromise[],
+): readonly Cue[] => {
   const intervalMs = Math.max(PROBE_INTERVAL_MS, lastsMs / MAX_PROBES)
   const writesMs = Array.from({ length: Math.ceil(lastsMs / intervalMs) + 1 }, (_, index) => (index + 1) * intervalMs)
   return promises.flatMap(promise =>
@@ -99,7 +103,7 @@ const spansOf = ({ traces }: DesignRun): readonly Span[] =>
   [...traces.values()].flatMap(({ spans }) => spans).sort((a, b) => a.sent.index - b.sent.index)
 
 /** Holds back the answer with which a cache is to be filled, and delivers it at each moment of the write in turn. */
-function* lateFills(plan: Plan, cues: readonly Cue[]): Sliced<readonly (readonly Cue[])[]> {
+function* lateFills(plan: DesignPlan, cues: readonly Cue[]): Sliced<readonly (readonly Cue[])[]> {
   const miss = spansOf(yield* rehearse(plan, cues, READING_DAY)).find(({ from }) => from.part.kind === 'cache')
   if (!miss?.answer) return []
   const { message, sent } = miss.answer
@@ -118,7 +122,7 @@ function* lateFills(plan: Plan, cues: readonly Cue[]): Sliced<readonly (readonly
 }
 
 /** If a write waits for some replicas, all of them lagging only slows it down. So each also lags by itself. */
-const lagsOf = (plan: Plan, database: Part): readonly Cue[] => {
+const lagsOf = (plan: DesignPlan, database: Part): readonly Cue[] => {
   const [first, ...replicas] = database.machines as [Machine, ...Machine[]]
   const waitsForSome = ['semi-synchronous', 'majority', 'leaderless'].includes(replicationOf(database) ?? '')
   const alone = waitsForSome && replicas.length > 1 ? replicas.map(replica => [replica]) : []
@@ -132,7 +136,7 @@ const lagsOf = (plan: Plan, database: Part): readonly Cue[] => {
  * confirms a write, and then a read thaws it.
  */
 function* thawsOf(
-  plan: Plan,
+  plan: DesignPlan,
   write: Step,
   read: Step,
   checksAfter: (confirmedMs: number) => readonly Cue[],
@@ -171,7 +175,7 @@ function* thawsOf(
 }
 
 function* racesOf(
-  plan: Plan,
+  plan: DesignPlan,
   write: Step,
   read: Step,
   checksAfter: (confirmedMs: number) => readonly Cue[],
@@ -208,7 +212,7 @@ function* racesOf(
 }
 
 /** For each promise about a read. */
-export function* staleReadScenarios(plan: Plan, promises: readonly DataPromise[]): Sliced<readonly Scenario[]> {
+export function* staleReadScenarios(plan: DesignPlan, promises: readonly DataPromise[]): Sliced<readonly Scenario[]> {
   const reads = promises
     .filter(isAboutReads)
     .flatMap(promise => readsOf(plan, promise).map(step => ({ promise, step })))

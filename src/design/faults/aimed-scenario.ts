@@ -1,6 +1,6 @@
 import type { Sliced } from '../../engine/kernel/sliced.ts'
 import type { Day } from '../reading/demands.ts'
-import type { Plan } from '../reading/plan.ts'
+import type { DesignPlan } from '../reading/plan.ts'
 import { type DesignRun, runScenario } from '../running/run-scenario.ts'
 import type { Cue, Scenario } from './scenario.ts'
 
@@ -26,5 +26,5 @@ export const aimed = (cues: readonly Cue[], risks: readonly string[] = [], day: 
   risks,
 })
 
-export const rehearse = (plan: Plan, cues: readonly Cue[], day: Day = EMPTY_DAY): Sliced<DesignRun> =>
+export const rehearse = (plan: DesignPlan, cues: readonly Cue[], day: Day = EMPTY_DAY): Sliced<DesignRun> =>
   runScenario(plan, aimed(cues, [], day))

@@ -6,21 +6,20 @@ import type { TraceEvent } from '../../engine/kernel/trace.ts'
 import { ERRING, latencyOf, openingMsOf } from '../compiling/compile-plan.ts'
 import { burstOf, eventCostMsOf, setupOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
-import { type Day, type Fault, subjectsOf } from '../reading/demands.ts'
+import { type Day, type DayFault, subjectsOf } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
 import {
   type App,
+  type DesignPlan,
   hasPrimaryAndReplicas,
   type Machine,
   machinesIn,
   type Part,
-  type Plan,
   partOf,
   partsOfKind,
   type Queue,
 } from '../reading/plan.ts'
 import {
-  type Act,
   after,
   behave,
   type Cue,
@@ -29,6 +28,7 @@ import {
   linksBetween,
   powerOff,
   restart,
+  type ScenarioAct,
   send,
   sidesAround,
 } from './scenario.ts'
@@ -38,7 +38,7 @@ const LAG_STEP = { byMs: 400, everyMs: 250 }
 export const SLOWDOWN = 10
 
 /** When a fault begins and ends, in ms from the start of the run. */
-export const periodOf = (plan: Plan, day: Day, fault: Fault): readonly [number, number] => {
+export const periodOf = (plan: DesignPlan, day: Day, fault: DayFault): readonly [number, number] => {
   const openingMs = openingMsOf(plan)
   if ('poison' in fault) return [openingMs, Infinity]
   const fromMs = openingMs + (fault.atMs ?? 0)
@@ -47,10 +47,10 @@ export const periodOf = (plan: Plan, day: Day, fault: Fault): readonly [number, 
 
 /** Sets how long messages from a database's first machine to its others take; null for the usual time. */
 export const lagActs = (
-  plan: Plan,
+  plan: DesignPlan,
   { machines: [first, ...replicas] }: Pick<Part, 'machines'>,
   ms: number | null,
-): readonly Act[] =>
+): readonly ScenarioAct[] =>
   replicas.map(replica => ({
     act: 'link',
     links: linksBetween([first as Machine], [replica]),
@@ -58,13 +58,13 @@ export const lagActs = (
   }))
 
 /** Holds up what a part sends to other parts, without limiting how much it can send. */
-const delayActs = (plan: Plan, part: Part, extraMs: number): readonly Act[] => {
+const delayActs = (plan: DesignPlan, part: Part, extraMs: number): readonly ScenarioAct[] => {
   const peers = new Set(plan.wires.flatMap(({ from, to }) => (from === part ? to : to === part ? from : [])))
   return part.machines.flatMap(from =>
     [...peers]
       .flatMap(({ machines }) => machines)
       .map(
-        (to): Act => ({
+        (to): ScenarioAct => ({
           act: 'link',
           links: [[from.id, to.id]],
           set: { latencyMs: latencyOf(plan, from, to, extraMs) },
@@ -74,15 +74,15 @@ const delayActs = (plan: Plan, part: Part, extraMs: number): readonly Act[] => {
 }
 
 /** The rest stands for the requests that scaling has left out, and those would be slower too. */
-const slowedRestMsOf = (plan: Plan, app: App, takesMs: number): number => {
+const slowedRestMsOf = (plan: DesignPlan, app: App, takesMs: number): number => {
   const { busy = 0, perS = 1 } = offeredLoadsOf(plan).get(app) ?? {}
   const workMs = (1000 * (busy ?? 0) * app.workers * app.machines.length) / perS - app.restMs
   return Math.round((app.restMs * (workMs - app.takesMs + takesMs)) / workMs)
 }
 
 /** A part without a capacity gets slower but no narrower. One with a capacity keeps at least a tenth of it. */
-const slowActs = (plan: Plan, day: Day, part: Part, takesMs: number | null): readonly Act[] => {
-  const configure = (option: string, ms: number, others = {}): readonly Act[] =>
+const slowActs = (plan: DesignPlan, day: Day, part: Part, takesMs: number | null): readonly ScenarioAct[] => {
+  const configure = (option: string, ms: number, others = {}): readonly ScenarioAct[] =>
     part.machines.map(machine => ({
       act: 'configure',
       node: machine.id,
@@ -98,7 +98,7 @@ const slowActs = (plan: Plan, day: Day, part: Part, takesMs: number | null): rea
   const burst = saved && { burst: { tokens: saved.burst, quickUs: msToUs(saved.burstMs) } }
   const work =
     eventCostMsOf(part) > 0
-      ? part.machines.map(({ id }): Act => ({ act: 'slow', node: id, costUs: msToUs(workMs), ...burst }))
+      ? part.machines.map(({ id }): ScenarioAct => ({ act: 'slow', node: id, costUs: msToUs(workMs), ...burst }))
       : configure(hasPrimaryAndReplicas(part) ? 'callMs' : 'processingMs', workMs, saved)
   return [
     ...work,
@@ -107,7 +107,10 @@ const slowActs = (plan: Plan, day: Day, part: Part, takesMs: number | null): rea
 }
 
 /** The job crashes every machine that takes it. It is never acknowledged, so its queue delivers it again. */
-const poisonCues = (plan: Plan, { poison, nth, restartMs }: Extract<Fault, { poison: string }>): readonly Cue[] => {
+const poisonCues = (
+  plan: DesignPlan,
+  { poison, nth, restartMs }: Extract<DayFault, { poison: string }>,
+): readonly Cue[] => {
   const queue = partOf(plan, poison) as Queue
   const sender = [...plan.requests.values()].find(({ allSteps }) => allSteps.some(({ at }) => at === queue))
   const client = sender?.clients.machines[0]?.id
@@ -126,12 +129,19 @@ const poisonCues = (plan: Plan, { poison, nth, restartMs }: Extract<Fault, { poi
     }))
 }
 
-export type Switch = readonly [on: readonly Act[], off: readonly Act[]]
+export type Switch = readonly [on: readonly ScenarioAct[], off: readonly ScenarioAct[]]
 
-export const switchOf = (plan: Plan, day: Day, fault: Exclude<Fault, { poison: string } | { lag: string }>): Switch => {
+export const switchOf = (
+  plan: DesignPlan,
+  day: Day,
+  fault: Exclude<DayFault, { poison: string } | { lag: string }>,
+): Switch => {
   const [machines = [], others = []] = subjectsOf(fault).map(subject => machinesIn(plan, subject))
   const first = machines.slice(0, 1)
-  const both = <Value>(acts: (value: Value) => readonly Act[], on: Value, off: Value): Switch => [acts(on), acts(off)]
+  const both = <Value>(acts: (value: Value) => readonly ScenarioAct[], on: Value, off: Value): Switch => [
+    acts(on),
+    acts(off),
+  ]
   if ('crash' in fault) {
     const victims = fault.replica ? machines.slice(1, 2) : first
     return [victims.map(victim => crash(victim)), victims.map(victim => restart(victim))]
@@ -149,9 +159,9 @@ export const switchOf = (plan: Plan, day: Day, fault: Exclude<Fault, { poison: s
     return [servers.map(powerOff), servers.map(server => restart(server))]
   }
   if ('lossy' in fault) {
-    const omit = (probability: number): readonly Act[] =>
+    const omit = (probability: number): readonly ScenarioAct[] =>
       (['send', 'receive'] as const).flatMap(direction =>
-        machines.map(({ id }): Act => ({ act: 'omit', node: id, direction, probability })),
+        machines.map(({ id }): ScenarioAct => ({ act: 'omit', node: id, direction, probability })),
       )
     return both(omit, fault.percent / 100, 0)
   }
@@ -163,13 +173,13 @@ export const switchOf = (plan: Plan, day: Day, fault: Exclude<Fault, { poison: s
  * Drops every nth answer to each step. With losses at random, luck would decide the share of a rare request. The seed
  * decides which answer is the first.
  */
-const evenLossCue = (plan: Plan, day: Day, fault: Extract<Fault, { loses: unknown }>, seed: number): Cue => {
+const evenLossCue = (plan: DesignPlan, day: Day, fault: Extract<DayFault, { loses: unknown }>, seed: number): Cue => {
   const [fromMs, toMs] = periodOf(plan, day, fault)
   const [sender, receiver] = fault.loses
   const subjects = new Map<string, string>()
   const counts = new Map<string, number>()
-  const lostIn = ({ effects }: TraceEvent): readonly Act[] =>
-    effects.flatMap((effect): Act | [] => {
+  const lostIn = ({ effects }: TraceEvent): readonly ScenarioAct[] =>
+    effects.flatMap((effect): ScenarioAct | [] => {
       const content = effect.type === 'sent' && contentOf(effect.message)
       if (!content) return []
       const { id, from, to } = effect.message
@@ -185,7 +195,7 @@ const evenLossCue = (plan: Plan, day: Day, fault: Extract<Fault, { loses: unknow
   return { ...after(fromMs), follows: [{ when: { holds, repeats: true }, acts: lostIn }] }
 }
 
-const cuesOfFault = (plan: Plan, day: Day, fault: Fault, seed: number): readonly Cue[] => {
+const cuesOfFault = (plan: DesignPlan, day: Day, fault: DayFault, seed: number): readonly Cue[] => {
   if ('poison' in fault) return poisonCues(plan, fault)
   if ('loses' in fault && day.derived) return [evenLossCue(plan, day, fault, seed)]
   const [fromMs, toMs] = periodOf(plan, day, fault)
@@ -203,7 +213,7 @@ const cuesOfFault = (plan: Plan, day: Day, fault: Fault, seed: number): readonly
   )
 }
 
-export const cuesOfDay = (plan: Plan, day: Day, seed: number): readonly Cue[] => {
+export const cuesOfDay = (plan: DesignPlan, day: Day, seed: number): readonly Cue[] => {
   const { burst, faults = [] } = day
   // No option sets the cost of an event, or keeps a database as slow as it was before its capacity was scaled up.
   const limited = partsOfKind(plan, 'database').filter(

@@ -6,13 +6,13 @@ import { formatCount } from '../../engine/kernel/plural.ts'
 import { sum } from '../../engine/kernel/sum.ts'
 import { formatDuration } from '../../engine/kernel/time.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
-import type { Day, Fault } from '../reading/demands.ts'
+import type { Day, DayFault } from '../reading/demands.ts'
 import {
   carrierOf,
+  type DesignPlan,
   failsOver,
   machinesIn,
   type Part,
-  type Plan,
   partsOfKind,
   patienceMsOf,
   requestOf,
@@ -34,7 +34,7 @@ const RECOVERY_MS = 30_000
 const MAX_LOADED_MS = { first: 45_000, last: 15_000 }
 
 /** The longest that it can take to notice that one of a part's machines is gone, and to do without it. */
-export const detectionMsOf = (plan: Plan, part: Part): number => {
+export const detectionMsOf = (plan: DesignPlan, part: Part): number => {
   if (part.kind === 'database' && failsOver(part))
     return part.replication === 'majority' ? 1.5 * part.failoverMs : part.failoverMs + heartbeatMsOf(part)
   const balancers = partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name)
@@ -49,7 +49,7 @@ const STARVED_FACTOR = 1.5
  * How long a machine of a part has to hang until callers with long timeouts have no worker left, and the clients behind
  * them give up. 0 if the timeouts free the workers in time.
  */
-const starvationMsOf = (plan: Plan, part: Part): number => {
+const starvationMsOf = (plan: DesignPlan, part: Part): number => {
   const waits = [...plan.requests.values()].flatMap(({ allSteps, perS }) =>
     allSteps
       .filter(step => step.target === part && step.runner !== part && step.isAwaited && !step.isFallback)
@@ -69,7 +69,7 @@ const starvationMsOf = (plan: Plan, part: Part): number => {
 }
 
 /** A fault outlasts the failover or the health check that it tests, and `otherMs` too. */
-export const faultMsOf = (plan: Plan, tested: readonly Part[], otherMs = 0): number => {
+export const faultMsOf = (plan: DesignPlan, tested: readonly Part[], otherMs = 0): number => {
   const detectionMs = Math.max(otherMs, ...tested.map(part => detectionMsOf(plan, part)))
   return detectionMs <= FAULT_MS / 2 ? FAULT_MS : Math.ceil(detectionMs / 1000) * 1000 + FAULT_MS
 }
@@ -78,14 +78,14 @@ interface Trouble {
   readonly title: string
   /** Gets the length of the fault in words. */
   readonly about: (length: string) => string
-  readonly fault: Fault
+  readonly fault: DayFault
   readonly part?: Part
   /** The parts whose failover or health check it tests. */
   readonly tests?: readonly Part[]
 }
 
 /** A request that finds a stock empty skips its later steps, so a fault that came after the sale would test nothing. */
-const topUpsOf = (plan: Plan, forMs: number): readonly (readonly [item: string, count: number])[] => {
+const topUpsOf = (plan: DesignPlan, forMs: number): readonly (readonly [item: string, count: number])[] => {
   const takes = [...plan.steps.values()].filter(({ action, undoes }) => action === 'take' && undoes === null)
   return [...groupBy(takes, ({ name }) => name)].flatMap(([item, steps]) => {
     const perMs = sum(steps.map(({ request }) => requestOf(plan, request).perS)) / 1000
@@ -94,7 +94,7 @@ const topUpsOf = (plan: Plan, forMs: number): readonly (readonly [item: string, 
   })
 }
 
-const dayOf = (plan: Plan, { title, about, fault, part, tests = [] }: Trouble): Day => {
+const dayOf = (plan: DesignPlan, { title, about, fault, part, tests = [] }: Trouble): Day => {
   const forMs = faultMsOf(plan, tests, part && 'freeze' in fault ? starvationMsOf(plan, part) : 0)
   const gap = { fromMs: BEFORE_FAULT_MS + MAX_LOADED_MS.first, toMs: BEFORE_FAULT_MS + forMs - MAX_LOADED_MS.last }
   const checksMs = Math.max(0, ...partsOfKind(plan, 'balancer').map(({ checkMs }) => CHECKS_TO_NOTICE * checkMs))
@@ -127,7 +127,7 @@ const troublesOfPart = (part: Part): readonly Trouble[] => {
   const takesMs = Math.max(MIN_SLOW_MS, Math.round(SLOWDOWN * usualMsOf(part)))
   const slowness = `Each ${'takesMs' in part ? 'request' : 'message'} takes ${formatDuration(takesMs)} at ${called}`
   const hasLag = kind === 'database' && machines.length > 1 && part.reads !== 'latest'
-  const trouble = (verb: string, fault: Fault, about: Trouble['about'], tests: readonly Part[] = []): Trouble => ({
+  const trouble = (verb: string, fault: DayFault, about: Trouble['about'], tests: readonly Part[] = []): Trouble => ({
     title: dayIdOf(verb, part),
     about,
     fault,
@@ -168,7 +168,7 @@ const troublesOfWire = ({ from, to }: Wire): readonly Trouble[] => [
 ]
 
 /** Of two places, isolating one is the same as cutting the link between them. */
-const troublesOfPlaces = (plan: Plan): readonly Trouble[] => {
+const troublesOfPlaces = (plan: DesignPlan): readonly Trouble[] => {
   const { places } = plan
   const partsIn = (...some: readonly string[]): readonly Part[] =>
     some.flatMap(place => machinesIn(plan, place).map(({ part }) => part))
@@ -199,7 +199,7 @@ const troublesOfPlaces = (plan: Plan): readonly Trouble[] => {
 }
 
 /** A day's title is its id, such as `crash:db`. */
-export const deriveDays = (plan: Plan, peak: number): readonly Day[] => {
+export const deriveDays = (plan: DesignPlan, peak: number): readonly Day[] => {
   const lastsMs = BEFORE_FAULT_MS + FAULT_MS + AFTER_FAULT_MS
   const perS = Object.fromEntries([...plan.requests.values()].map(({ name, perS }) => [name, peak * perS]))
   const troubles = [

@@ -6,12 +6,12 @@ import { openingMsOf } from '../compiling/compile-plan.ts'
 import { setupOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
 import type { ReadPromise } from '../reading/demands.ts'
-import { carrierOf, type Machine, type Plan, type Step, withAncestors } from '../reading/plan.ts'
+import { carrierOf, type DesignPlan, type Machine, type Step, withAncestors } from '../reading/plan.ts'
 import { callsFor, hasWorked, lineOf, type RequestTrace, type Span } from '../running/spans.ts'
 import { readsAt, timingOf } from './aimed-reads.ts'
 import { GAP_MS, READING_DAY, rehearse } from './aimed-scenario.ts'
 import { detourTo } from './openings.ts'
-import { type Act, after, afterEvent, type Cue, send } from './scenario.ts'
+import { after, afterEvent, type Cue, type ScenarioAct, send } from './scenario.ts'
 import { sends } from './strikes.ts'
 
 export interface LateValue {
@@ -22,11 +22,11 @@ export interface LateValue {
   cuesFor(forMs: number): readonly Cue[]
 }
 
-const pause = ({ id }: Machine): Act => ({ act: 'pause', node: id })
+const pause = ({ id }: Machine): ScenarioAct => ({ act: 'pause', node: id })
 
-const resume = ({ id }: Machine): Act => ({ act: 'resume', node: id })
+const resume = ({ id }: Machine): ScenarioAct => ({ act: 'resume', node: id })
 
-function* lastTraceOf(plan: Plan, cues: readonly Cue[]): Sliced<RequestTrace> {
+function* lastTraceOf(plan: DesignPlan, cues: readonly Cue[]): Sliced<RequestTrace> {
   return [...(yield* rehearse(plan, cues, READING_DAY)).traces.values()].at(-1) as RequestTrace
 }
 
@@ -34,7 +34,7 @@ function* lastTraceOf(plan: Plan, cues: readonly Cue[]): Sliced<RequestTrace> {
  * A server freezes just before it passes a write on. A retry or a queue gets that write confirmed, a newer one follows,
  * and the server thaws as the database answers the newer one.
  */
-function* lateWritesOf(plan: Plan, promise: ReadPromise, read: Step, write: Step): Sliced<readonly LateValue[]> {
+function* lateWritesOf(plan: DesignPlan, promise: ReadPromise, read: Step, write: Step): Sliced<readonly LateValue[]> {
   const turnMs = Math.ceil((yield* timingOf(plan, write)).doneMs) + GAP_MS
   const isWritten = (event: TraceEvent, { to }: Span): boolean =>
     sends(event, message => {
@@ -84,11 +84,11 @@ function* lateWritesOf(plan: Plan, promise: ReadPromise, read: Step, write: Step
  * With cache-aside, the app server that has missed is the one that fills the entry, so the TTL starts only when it
  * thaws. Here the cache does the filling, so it is made to wait for that server.
  */
-function* lateFillsOf(plan: Plan, promise: ReadPromise, read: Step, write: Step): Sliced<readonly LateValue[]> {
+function* lateFillsOf(plan: DesignPlan, promise: ReadPromise, read: Step, write: Step): Sliced<readonly LateValue[]> {
   const { at: cache } = read
   if (cache.kind !== 'cache' || !('freshMs' in promise)) return []
   const patience = cache.machines.map(
-    (machine): Act => ({
+    (machine): ScenarioAct => ({
       act: 'configure',
       node: machine.id,
       config: { ...setupOf(plan, machine).config, timeoutMs: 2 * HOUR_MS },
@@ -118,7 +118,12 @@ function* lateFillsOf(plan: Plan, promise: ReadPromise, read: Step, write: Step)
 }
 
 /** A record is written only once, so no older version of it can come late. */
-export function* lateValuesOf(plan: Plan, promise: ReadPromise, read: Step, write: Step): Sliced<readonly LateValue[]> {
+export function* lateValuesOf(
+  plan: DesignPlan,
+  promise: ReadPromise,
+  read: Step,
+  write: Step,
+): Sliced<readonly LateValue[]> {
   return write.action === 'write'
     ? [...(yield* lateWritesOf(plan, promise, read, write)), ...(yield* lateFillsOf(plan, promise, read, write))]
     : []

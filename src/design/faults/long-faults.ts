@@ -8,11 +8,11 @@ import { openingMsOf } from '../compiling/compile-plan.ts'
 import { setupOf } from '../compiling/machine-setup.ts'
 import { type DataPromise, type Day, type Demands, isAboutReads, type ReadPromise } from '../reading/demands.ts'
 import {
+  type DesignPlan,
   hasNoPrimary,
   hasPrimaryAndReplicas,
   type Machine,
   type Part,
-  type Plan,
   patienceMsOf,
   requestOf,
   type Step,
@@ -28,7 +28,6 @@ import { detectionMsOf } from './derived-days.ts'
 import { lateValuesOf } from './late-values.ts'
 import { detourTo, refusalsOf } from './openings.ts'
 import {
-  type Act,
   after,
   afterEvent,
   type Cue,
@@ -37,6 +36,7 @@ import {
   type LongFaultRun,
   restart,
   type Scenario,
+  type ScenarioAct,
   send,
 } from './scenario.ts'
 
@@ -63,7 +63,7 @@ interface Trouble {
 
 const nameOf = ({ id, part }: Machine): string => (part.machines.length === 1 ? part.called : id)
 
-const errorsAt = (plan: Plan, { to: { part }, kind }: Span): Trouble => ({
+const errorsAt = (plan: DesignPlan, { to: { part }, kind }: Span): Trouble => ({
   day: `error:${part.name}`,
   about: kind === 'call' ? `every call to ${part.called} gets an error` : `every job fails at ${part.called}`,
   acts: switchOf(plan, EMPTY_DAY, { error: part.name }),
@@ -84,7 +84,7 @@ const crashOf = (machine: Machine): Trouble => ({
   tests: [machine.part],
 })
 
-const cutOf = (plan: Plan, from: Part, to: Part): Trouble => ({
+const cutOf = (plan: DesignPlan, from: Part, to: Part): Trouble => ({
   day: `cut:${from.name}:${to.name}`,
   about: `nothing passes between ${from.called} and ${to.called}`,
   acts: switchOf(plan, EMPTY_DAY, { cut: [from.name, to.name] }),
@@ -92,11 +92,15 @@ const cutOf = (plan: Plan, from: Part, to: Part): Trouble => ({
 })
 
 /** The replica only falls further and further behind. Its primary is alive, so it does not take over. */
-const stallOf = (plan: Plan, replica: Machine): Trouble => {
+const stallOf = (plan: DesignPlan, replica: Machine): Trouble => {
   const { id, part } = replica
   const others = part.machines.filter(machine => machine !== replica)
   const [cut, heal] = cutAndHeal([replica], others)
-  const stays: Act = { act: 'configure', node: id, config: { ...setupOf(plan, replica).config, failover: 'manual' } }
+  const stays: ScenarioAct = {
+    act: 'configure',
+    node: id,
+    config: { ...setupOf(plan, replica).config, failover: 'manual' },
+  }
   return {
     day: `lag:${part.name}`,
     about: `${id} gets no writes from the other machines of ${part.called}`,
@@ -105,7 +109,7 @@ const stallOf = (plan: Plan, replica: Machine): Trouble => {
   }
 }
 
-const troublesOfPlaces = (plan: Plan, days: readonly Day[]): readonly Trouble[] =>
+const troublesOfPlaces = (plan: DesignPlan, days: readonly Day[]): readonly Trouble[] =>
   days.flatMap(({ title, derived, faults: [fault] = [] }) => {
     if (fault === undefined || derived?.part !== undefined) return []
     if (!('cut' in fault || 'isolate' in fault || 'outage' in fault)) return []
@@ -119,7 +123,7 @@ const troublesOfPlaces = (plan: Plan, days: readonly Day[]): readonly Trouble[] 
   })
 
 interface Subject {
-  readonly plan: Plan
+  readonly plan: DesignPlan
   readonly days: readonly Day[]
   readonly promises: readonly DataPromise[]
 }
@@ -187,7 +191,7 @@ const longFaultOf = ({ plan, promises }: Subject, trouble: Trouble, setting: Set
 }
 
 /** The undisturbed path of a request, and those that a decline or an empty stock opens. */
-function* pathsOf(plan: Plan, start: readonly Cue[], day: Day) {
+function* pathsOf(plan: DesignPlan, start: readonly Cue[], day: Day) {
   const traceOf = function* (cues: readonly Cue[], on: Day): Sliced<RequestTrace> {
     return (yield* rehearse(plan, cues, on)).traces.values().next().value as RequestTrace
   }
@@ -252,7 +256,7 @@ function* faultsAlong(
 }
 
 /** A cache asks the replicas in turn. After these reads, whose entries have expired by then, it is this one's turn. */
-const warmUpOf = (plan: Plan, read: Step, replica: Machine | undefined, readMs: number) => {
+const warmUpOf = (plan: DesignPlan, read: Step, replica: Machine | undefined, readMs: number) => {
   const { at, target, request } = read
   if (at.kind !== 'cache' || replica === undefined || !spreadsReads(target)) return { cues: [], takesMs: 0 }
   const order = nearestFirst(plan, at.machines[0] as Machine, target)
@@ -332,7 +336,7 @@ function* faultsOfRead(subject: Subject, promise: ReadPromise, read: Step, write
   ]
 }
 
-export function* longFaultsOf(plan: Plan, { days, promises }: Demands): Sliced<readonly LongFault[]> {
+export function* longFaultsOf(plan: DesignPlan, { days, promises }: Demands): Sliced<readonly LongFault[]> {
   const faults: LongFault[] = []
   for (const request of new Set(struckRequestsOf(plan, promises))) {
     const own = promises.filter(promise => struckRequestsOf(plan, [promise]).includes(request))

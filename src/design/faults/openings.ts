@@ -7,7 +7,7 @@ import type { Day } from '../reading/demands.ts'
 import { failuresBefore, type Step, stepsToFail } from '../reading/plan.ts'
 import type { RequestTrace, Span } from '../running/spans.ts'
 import { EMPTY_DAY } from './aimed-scenario.ts'
-import { type Act, after, afterEvent, behave, type Cue, linksBetween } from './scenario.ts'
+import { after, afterEvent, behave, type Cue, linksBetween, type ScenarioAct } from './scenario.ts'
 import type { Aim, Strike } from './strikes.ts'
 
 export interface Opening extends Strike {
@@ -15,7 +15,7 @@ export interface Opening extends Strike {
   readonly day?: Day
 }
 
-const fail = (step: Step): readonly Act[] =>
+const fail = (step: Step): readonly ScenarioAct[] =>
   [...new Set(stepsToFail(step).map(({ at }) => at))].flatMap(part => behave(part, failingOf(step.id)))
 
 /** What a run needs from its start for requests to take a path that only a failure opens. */
@@ -34,7 +34,12 @@ export const detourTo = (...steps: readonly Step[]): Detour => {
 }
 
 /** From a step's first call until it has used up its retries. */
-const untilItFails = ({ sent }: Span, { id }: Step, on: readonly Act[], off: readonly Act[]): readonly Cue[] => {
+const untilItFails = (
+  { sent }: Span,
+  { id }: Step,
+  on: readonly ScenarioAct[],
+  off: readonly ScenarioAct[],
+): readonly Cue[] => {
   const holds = ({ effects }: TraceEvent): boolean =>
     effects.some(
       effect => effect.type === 'note' && effect.text === NOTE_TEXTS.stepFails && fieldsOf(effect.data).step === id,
@@ -78,7 +83,7 @@ export const silencesAt = ({ kinds }: Aim, trace: RequestTrace): readonly Strike
   return (isHandled && kinds.includes('lost-answers') ? firstCallsOf(trace) : []).flatMap(span => {
     const step = span.step as Step
     if (step.retries === 0 || step.action === 'read') return []
-    const lose = (loss: number): readonly Act[] => [
+    const lose = (loss: number): readonly ScenarioAct[] => [
       { act: 'link', links: linksBetween(step.at.machines, [span.from]), set: { loss } },
     ]
     const risks = [`lossy:${step.runner.name}:${step.at.name}`]

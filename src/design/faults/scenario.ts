@@ -4,9 +4,9 @@ import { msToUs } from '../../engine/kernel/time.ts'
 import type { TraceEvent } from '../../engine/kernel/trace.ts'
 import type { SimAction } from '../../engine/sim/spec.ts'
 import type { Day } from '../reading/demands.ts'
-import { type Machine, type Part, type Plan, requestOf } from '../reading/plan.ts'
+import { type DesignPlan, type Machine, type Part, requestOf } from '../reading/plan.ts'
 
-export type Act =
+export type ScenarioAct =
   | SimAction
   /** A request that is not `counted` serves only the promises. */
   | {
@@ -26,7 +26,7 @@ export interface Cue {
     | { readonly atRest: true }
     | { readonly holds: (event: TraceEvent, history: History) => boolean; readonly repeats?: boolean }
   /** A function gets the event for which the cue has waited. */
-  readonly acts: readonly Act[] | ((event: TraceEvent) => readonly Act[])
+  readonly acts: readonly ScenarioAct[] | ((event: TraceEvent) => readonly ScenarioAct[])
   readonly follows?: readonly Cue[]
 }
 
@@ -54,42 +54,58 @@ export interface Scenario {
 /** The id of the derived day on which a fault strikes a part, such as `destroy:db`. Users write it in their files. */
 export const dayIdOf = (verb: string, { name }: Part): string => `${verb}:${name}`
 
-export const after = (ms: number, ...acts: readonly Act[]): Cue => ({ when: { afterUs: msToUs(ms) }, acts })
+export const after = (ms: number, ...acts: readonly ScenarioAct[]): Cue => ({ when: { afterUs: msToUs(ms) }, acts })
 
-export const afterEvent = (index: number, acts: readonly Act[], ...follows: readonly Cue[]): Cue => ({
+export const afterEvent = (index: number, acts: readonly ScenarioAct[], ...follows: readonly Cue[]): Cue => ({
   when: { holds: event => event.index >= index },
   acts,
   follows,
 })
 
 /** The clients take turns. */
-export const send = (plan: Plan, request: string, turn = 0, counted = false): Extract<Act, { act: 'send' }> => {
+export const send = (
+  plan: DesignPlan,
+  request: string,
+  turn = 0,
+  counted = false,
+): Extract<ScenarioAct, { act: 'send' }> => {
   const { machines } = requestOf(plan, request).clients
   return { act: 'send', request, client: (machines.at(turn % machines.length) as Machine).id, counted }
 }
 
 /** Only the process dies, so its host can still refuse what comes. */
-export const crash = ({ id }: Machine): Act => ({ act: 'crash', node: id, refuses: true })
+export const crash = ({ id }: Machine): ScenarioAct => ({ act: 'crash', node: id, refuses: true })
 
 /** The whole machine goes, and nothing answers in its place. */
-export const powerOff = ({ id }: Machine): Act => ({ act: 'crash', node: id, refuses: false })
+export const powerOff = ({ id }: Machine): ScenarioAct => ({ act: 'crash', node: id, refuses: false })
 
-export const restart = ({ id }: Machine, disk: 'kept' | 'lost' = 'kept'): Act => ({ act: 'restart', node: id, disk })
+export const restart = ({ id }: Machine, disk: 'kept' | 'lost' = 'kept'): ScenarioAct => ({
+  act: 'restart',
+  node: id,
+  disk,
+})
 
 export const linksBetween = (from: readonly Machine[], to: readonly Machine[]): (readonly [NodeId, NodeId])[] =>
   from.flatMap(a => to.filter(b => b !== a).map(b => [a.id, b.id] as const))
 
 /** The act that cuts the links, and the one that heals them. */
-export const cutAndHeal = (from: readonly Machine[], to: readonly Machine[], oneWay = false): readonly [Act, Act] => [
+export const cutAndHeal = (
+  from: readonly Machine[],
+  to: readonly Machine[],
+  oneWay = false,
+): readonly [ScenarioAct, ScenarioAct] => [
   { act: 'cut', from: from.map(({ id }) => id), to: to.map(({ id }) => id), oneWay },
   { act: 'heal', links: [...linksBetween(from, to), ...(oneWay ? [] : linksBetween(to, from))] },
 ]
 
 /** The machines of a place, and those of all other places. */
-export const sidesAround = ({ machines }: Plan, place: string): readonly [readonly Machine[], readonly Machine[]] => [
+export const sidesAround = (
+  { machines }: DesignPlan,
+  place: string,
+): readonly [readonly Machine[], readonly Machine[]] => [
   [...machines.values()].filter(machine => machine.place === place),
   [...machines.values()].filter(machine => machine.place !== place && machine.place !== undefined),
 ]
 
-export const behave = ({ machines }: Pick<Part, 'machines'>, strategy: string | null): readonly Act[] =>
+export const behave = ({ machines }: Pick<Part, 'machines'>, strategy: string | null): readonly ScenarioAct[] =>
   machines.map(({ id }) => ({ act: 'byzantine', node: id, strategy }))

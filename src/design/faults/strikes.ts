@@ -7,10 +7,10 @@ import { relayOptions } from '../../engine/protocols/queues/relay.ts'
 import { setupOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
 import type { AimedFaultKind } from '../reading/demands.ts'
-import { carrierOf, isReplicated, type Machine, type Part, type Plan, replicationOf } from '../reading/plan.ts'
+import { carrierOf, type DesignPlan, isReplicated, type Machine, type Part, replicationOf } from '../reading/plan.ts'
 import { answerOf, lineOf, type RequestTrace, type Span, type Stamp } from '../running/spans.ts'
 import { REPLICATION_LAG_MS } from './aimed-scenario.ts'
-import { type Act, after, afterEvent, type Cue, crash, cutAndHeal, powerOff, restart } from './scenario.ts'
+import { after, afterEvent, type Cue, crash, cutAndHeal, powerOff, restart, type ScenarioAct } from './scenario.ts'
 
 export const RESTART_MS = 1000
 
@@ -23,13 +23,13 @@ export interface Strike {
 }
 
 export interface Aim {
-  readonly plan: Plan
+  readonly plan: DesignPlan
   readonly kinds: readonly AimedFaultKind[]
   /** How long it takes to replace a machine of a database that has been destroyed. */
   replacementMsOf(machine: Machine): number
 }
 
-const drop = (message: MessageId): Act => ({ act: 'message', message, do: 'drop' })
+const drop = (message: MessageId): ScenarioAct => ({ act: 'message', message, do: 'drop' })
 
 const crashAt = (machine: Machine, at: Stamp): Strike => ({
   at,
@@ -225,8 +225,8 @@ const delayOf = (span: Span): readonly Strike[] => {
   }
   const cuesFor = (lagMs: number): readonly Cue[] => {
     let later = message
-    const releaseLater = (): readonly Act[] => [{ act: 'message', message: later, do: 'release' }]
-    const holdRetryInstead = ({ effects }: TraceEvent): readonly Act[] => {
+    const releaseLater = (): readonly ScenarioAct[] => [{ act: 'message', message: later, do: 'release' }]
+    const holdRetryInstead = ({ effects }: TraceEvent): readonly ScenarioAct[] => {
       for (const effect of effects) if (effect.type === 'sent' && isRetry(effect.message)) later = effect.message.id
       return [
         { act: 'message', message, do: 'release' },
@@ -242,14 +242,14 @@ const delayOf = (span: Span): readonly Strike[] => {
   return [{ at: sent, cues: cuesFor(0), risks: [`freeze:${to.part.name}`], race: { held: message, cuesFor } }]
 }
 
-const withRetries = (plan: Plan, client: Machine, retries: number): Act => ({
+const withRetries = (plan: DesignPlan, client: Machine, retries: number): ScenarioAct => ({
   act: 'configure',
   node: client.id,
   config: { ...setupOf(plan, client).config, retries },
 })
 
 /** The customer closes the app. Whoever uses that client later retries as usual. */
-export const leaving = (plan: Plan, { op, request }: RequestTrace, { index }: Stamp): Cue => {
+export const leaving = (plan: DesignPlan, { op, request }: RequestTrace, { index }: Stamp): Cue => {
   const client = plan.machines.get(op.client) as Machine
   const comesBack: Cue = {
     when: { holds: ({ effects }) => effects.some(effect => effect.type === 'completed' && effect.op === op.id) },

@@ -7,7 +7,7 @@ import { effectGroupsNamed, effectsNamed, namesIn } from '../reading/promised-st
 import { countHeld } from '../running/holdings.ts'
 import { hasCrashedConsumer, tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { callsFor, hasWorked, isConfirmed, type Refusal, type RequestTrace, refusalsOf } from '../running/spans.ts'
+import { callsFor, hasWorked, isConfirmed, type RefusedCall, type RequestTrace, refusalsOf } from '../running/spans.ts'
 import { holdersOf, lostItems, oversoldItems } from './audit-lists.ts'
 import { hasReadAfterWrite, staleReadsOf } from './audit-reads.ts'
 import { breachesAtStep } from './audit-steps.ts'
@@ -33,7 +33,7 @@ const repeatsOf = (run: DesignRun, promise: DataPromise, name: string): readonly
 type EveryPromise = Extract<DataPromise, { every: string }>
 
 /** A decline in one job does not end the request's other jobs. */
-const declinesBefore = (trace: RequestTrace, wanted: readonly Step[]): readonly Refusal[] =>
+const declinesBefore = (trace: RequestTrace, wanted: readonly Step[]): readonly RefusedCall[] =>
   refusalsOf(trace).filter(({ kind, step }) => {
     const [job] = jobsAround(step)
     return (

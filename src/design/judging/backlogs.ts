@@ -7,7 +7,7 @@ import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { type App, type Database, type Machine, partsOfKind } from '../reading/plan.ts'
 import { tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { isInJob, type Job, jobsOf, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
+import { type EnqueuedJob, isInJob, jobsOf, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
 import type { Shortfall } from './harm.ts'
 
@@ -77,7 +77,7 @@ const findingsAtDatabase = (load: Load, part: Database): readonly Finding[] =>
     .slice(0, 1)
 
 const stuckJobsOf = (run: DesignRun, where: 'queue' | 'dead letters'): readonly Finding[] => {
-  const isStuck = ({ done, deadLetter }: Job): boolean =>
+  const isStuck = ({ done, deadLetter }: EnqueuedJob): boolean =>
     done === null && where === (deadLetter === undefined ? 'queue' : 'dead letters')
   const stuck = [...run.traces.values()].flatMap(trace =>
     jobsOf(trace).flatMap(job => (isStuck(job) ? { trace, job } : [])),

@@ -1,7 +1,7 @@
 // What can befall a request, as the judge finds it. Why it happened is a matter for `explaining/`.
 import type { DataPromise } from '../reading/demands.ts'
 import type { Machine, Step } from '../reading/plan.ts'
-import type { Job, RequestTrace, Span } from '../running/spans.ts'
+import type { EnqueuedJob, RequestTrace, Span } from '../running/spans.ts'
 
 export type Shortfall = { readonly trace: RequestTrace } & (
   | { readonly kind: 'unserved' }
@@ -9,7 +9,7 @@ export type Shortfall = { readonly trace: RequestTrace } & (
   | { readonly kind: 'late'; readonly deadlineUs: number; readonly step: Step | undefined; readonly tookUs: number }
   /** `last` is the last of the `spans` that counts. */
   | { readonly kind: 'pile-up'; readonly spans: readonly Span[]; readonly last: Span }
-  | { readonly kind: 'stuck-job'; readonly job: Job }
+  | { readonly kind: 'stuck-job'; readonly job: EnqueuedJob }
 )
 
 export interface StaleRead {
@@ -38,7 +38,7 @@ export type Breach = { readonly trace: RequestTrace; readonly promise: DataPromi
     }
   | ({ readonly kind: 'stale-read' } & StaleRead)
   | { readonly kind: 'early-answer'; readonly step: Step }
-  | { readonly kind: 'too-many-deliveries'; readonly job: Job; readonly atMost: number }
+  | { readonly kind: 'too-many-deliveries'; readonly job: EnqueuedJob; readonly atMost: number }
   | { readonly kind: 'too-many-calls'; readonly step: Step; readonly calls: readonly Span[] }
 )
 

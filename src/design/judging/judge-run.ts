@@ -7,7 +7,7 @@ import { backlogsOf } from './backlogs.ts'
 import type { Breach, Shortfall } from './harm.ts'
 import { shareOf } from './shares.ts'
 
-export interface Verdict {
+export interface DesignRunVerdict {
   readonly passes: boolean
   readonly tallies: readonly ReturnType<typeof shareOf>[]
   readonly broken: readonly { readonly promise: DataPromise; readonly breaches: readonly Breach[] }[]
@@ -32,7 +32,10 @@ export const unrecoveredOf = (run: DesignRun, { recovery }: Aftermath): readonly
   return recovery?.hasRecovered === false && trace ? [{ kind: 'unserved', trace }] : []
 }
 
-export const judgeRun = (run: DesignRun, { served, promises }: Pick<Demands, 'served' | 'promises'>): Verdict => {
+export const judgeRun = (
+  run: DesignRun,
+  { served, promises }: Pick<Demands, 'served' | 'promises'>,
+): DesignRunVerdict => {
   const { scenario } = run
   const tallies = Object.entries(servedOn(scenario.day, served)).map(([request, needed]) =>
     shareOf(run, request, needed),

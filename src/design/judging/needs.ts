@@ -5,8 +5,8 @@ import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { ERRING, openingMsOf } from '../compiling/compile-plan.ts'
 import { aimed } from '../faults/aimed-scenario.ts'
-import { type Act, after, type Cue, send } from '../faults/scenario.ts'
-import { isGroup, type Machine, type Part, type Plan, type Step } from '../reading/plan.ts'
+import { after, type Cue, type ScenarioAct, send } from '../faults/scenario.ts'
+import { type DesignPlan, isGroup, type Machine, type Part, type Step } from '../reading/plan.ts'
 import { runScenario } from '../running/run-scenario.ts'
 import { callsFor, hasWorked, isInJob, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
 
@@ -20,7 +20,7 @@ export interface Needs {
   readonly hangs: readonly string[]
 }
 
-type Trouble = (machine: Machine, isOn: boolean) => Act
+type Trouble = (machine: Machine, isOn: boolean) => ScenarioAct
 
 const err: Trouble = ({ id }, isOn) => ({ act: 'byzantine', node: id, strategy: isOn ? ERRING : null })
 const hang: Trouble = ({ id }, isOn) => ({ act: isOn ? 'pause' : 'resume', node: id })
@@ -39,12 +39,12 @@ const isEmptyOk = (trace: RequestTrace): boolean => {
 
 /** Null if the request fails. Otherwise the calls for which its client may have waited. */
 function* callsDespite(
-  plan: Plan,
+  plan: DesignPlan,
   request: string,
   parts: readonly Part[],
   trouble: Trouble,
 ): Sliced<readonly Span[] | null> {
-  const acts = (isOn: boolean): readonly Act[] =>
+  const acts = (isOn: boolean): readonly ScenarioAct[] =>
     parts.flatMap(({ machines }) => machines.map(each => trouble(each, isOn)))
   const end: Cue = {
     when: { holds: ({ effects }) => effects.some(({ type }) => type === 'completed') },
@@ -59,7 +59,7 @@ const alphabetical = (a: string, b: string): number => (a.toLowerCase() < b.toLo
 
 const partsIn = (calls: readonly Span[]): readonly Part[] => [...new Set(calls.map(({ to }) => to.part))]
 
-export function* needsOf(plan: Plan, request: string): Sliced<Needs> {
+export function* needsOf(plan: DesignPlan, request: string): Sliced<Needs> {
   const fatal: (readonly Part[])[] = []
   const trials: { readonly parts: readonly Part[]; readonly before: readonly Span[] }[] = [{ parts: [], before: [] }]
   let usual: readonly Span[] = []

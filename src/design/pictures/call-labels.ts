@@ -3,7 +3,7 @@
 import type { Json } from '../../engine/kernel/json.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { idsOfScene } from '../explaining/story.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
 import { isListStep, isReadOnly, primaryWordOf, type Step } from '../reading/plan.ts'
@@ -12,21 +12,21 @@ import {
   copiesOf,
   idInKey,
   idsInCall,
-  type Note,
   nameInKey,
   noteOf,
   notesOf,
   outputOf,
   type RequestTrace,
   type Span,
+  type SpanNote,
   wasRefused,
 } from '../running/spans.ts'
 
-const letterOf = (scene: Scene, id: string | undefined): string =>
+const letterOf = (scene: RequestScene, id: string | undefined): string =>
   String.fromCharCode(65 + (Math.max(0, idsOfScene(scene).indexOf(id ?? '')) % 26))
 
 /** `[3 others, Ada's item]` or `empty cart` */
-const listOf = ({ roles }: Scene, { name }: Step, items: Json | undefined): string => {
+const listOf = ({ roles }: RequestScene, { name }: Step, items: Json | undefined): string => {
   const all = Array.isArray(items) ? items : []
   if (all.length === 0) return `empty ${name}`
   const names = roles.flatMap(({ customer, trace }) => (all.includes(trace.op.id) ? `${customer}'s item` : []))
@@ -34,7 +34,7 @@ const listOf = ({ roles }: Scene, { name }: Step, items: Json | undefined): stri
   return `[${[...(rest > 0 ? [formatCount(rest, 'other')] : []), ...names].join(', ')}]`
 }
 
-const versionOf = ({ harm }: Scene, { name, record }: Step, value: Json | undefined): string => {
+const versionOf = ({ harm }: RequestScene, { name, record }: Step, value: Json | undefined): string => {
   if (record && value === null) return `no ${name}`
   if (record) return name
   if (harm.stale === undefined || harm.span?.step?.name !== name) return name
@@ -43,16 +43,16 @@ const versionOf = ({ harm }: Scene, { name, record }: Step, value: Json | undefi
 }
 
 /** What the app server had last learnt about a step's list by the time of an event. */
-const sightBy = (trace: RequestTrace, { name }: Step, index: number): Note | undefined =>
+const sightBy = (trace: RequestTrace, { name }: Step, index: number): SpanNote | undefined =>
   notesOf(trace, NOTE_TEXTS.seesList).findLast(note => note.data.name === name && note.index <= index)
 
 /** The list or the stock that a request wrote back. */
-const writtenBackOf = (scene: Scene, trace: RequestTrace, step: Step, index: number): string => {
+const writtenBackOf = (scene: RequestScene, trace: RequestTrace, step: Step, index: number): string => {
   const { items = [], left = 1 } = sightBy(trace, step, index)?.data ?? {}
   return step.action === 'add' ? listOf(scene, step, [...(items as Json[]), trace.op.id]) : `${Number(left) - 1} left`
 }
 
-const nameOfRequest = (scene: Scene, { trace, retry }: Span): string => {
+const nameOfRequest = (scene: RequestScene, { trace, retry }: Span): string => {
   const { request } = trace
   const id = trace.spans.flatMap(idsInCall).find(each => idsOfScene(scene).includes(each))
   const key = request.clients.keys && id !== undefined ? `, key ${letterOf(scene, id)}` : ''
@@ -68,7 +68,7 @@ export const hasNewKey = (span: Span): boolean => {
   return Boolean(step?.key) && earlier.length > 0 && earlier.every(each => idsInCall(each)[0] !== idsInCall(span)[0])
 }
 
-const nameOfStep = (scene: Scene, span: Span, step: Step): string => {
+const nameOfStep = (scene: RequestScene, span: Span, step: Step): string => {
   const { action, name, key } = step
   const { trace, call, sent } = span
   const letter = letterOf(scene, idsInCall(span)[0])
@@ -99,7 +99,7 @@ const nameOfStep = (scene: Scene, span: Span, step: Step): string => {
   }
 }
 
-export const labelOfCall = (scene: Scene, span: Span): string => {
+export const labelOfCall = (scene: RequestScene, span: Span): string => {
   const { kind, from, step, retry, call } = span
   if (kind === 'delivery') return retry === 0 ? 'job' : `job, delivery ${retry + 1}`
   if (from.part.kind === 'relay')
@@ -110,7 +110,7 @@ export const labelOfCall = (scene: Scene, span: Span): string => {
   return `${nameOfStep(scene, span, step)}${retry > 0 ? ` (try ${retry + 1})` : ''}`
 }
 
-const dataOfAnswer = (scene: Scene, span: Span, step: Step): string | null => {
+const dataOfAnswer = (scene: RequestScene, span: Span, step: Step): string | null => {
   const { call, trace, returned } = span
   if (step.undoes) return null
   if (step.action === 'read') {
@@ -127,7 +127,7 @@ const dataOfAnswer = (scene: Scene, span: Span, step: Step): string | null => {
 }
 
 /** Null for a plain OK, and empty for a plain error. `span` must have an answer. */
-export const labelOfAnswer = (scene: Scene, span: Span): string | null => {
+export const labelOfAnswer = (scene: RequestScene, span: Span): string | null => {
   const { kind, step, trace, answer } = span
   if (kind === 'delivery') return 'ack'
   if (wasRefused(span)) return 'refused'
@@ -148,13 +148,13 @@ export const labelOfAnswer = (scene: Scene, span: Span): string | null => {
 }
 
 /** What a request's step leaves in a store or at a provider. `note` is the one that it was applied, if it was. */
-export const labelOfStored = (scene: Scene, trace: RequestTrace, step: Step, note?: Note): string => {
+export const labelOfStored = (scene: RequestScene, trace: RequestTrace, step: Step, note?: SpanNote): string => {
   const { action, name, atomic } = step
   if (step.target.kind === 'provider') {
     const made = notesOf(trace, NOTE_TEXTS.applied).filter(
       ({ machine, data }) => machine.part.kind === 'provider' && nameInKey(data.key) === name,
     )
-    return step.undoes?.called ?? (made.length > 1 ? `${name} #${1 + made.indexOf(note as Note)}` : `the ${name}`)
+    return step.undoes?.called ?? (made.length > 1 ? `${name} #${1 + made.indexOf(note as SpanNote)}` : `the ${name}`)
   }
   if (action === 'save') return `${name} ${letterOf(scene, idInKey((note ?? copiesOf(trace, step)[0])?.data.key))}`
   if (action === 'write') return versionOf(scene, step, trace.op.input)
@@ -166,7 +166,7 @@ export const labelOfStored = (scene: Scene, trace: RequestTrace, step: Step, not
 }
 
 /** Null for a note that the arrows show anyway, or that has no bearing. */
-export const labelOfNote = (scene: Scene, span: Span, { text, data }: Note): string | null => {
+export const labelOfNote = (scene: RequestScene, span: Span, { text, data }: SpanNote): string | null => {
   const step = scene.run.plan.steps.get(String(data.step))
   switch (text) {
     case NOTE_TEXTS.queueFull:

@@ -2,14 +2,14 @@
 import { pluralOf } from '../../engine/kernel/plural.ts'
 import { sum } from '../../engine/kernel/sum.ts'
 import { formatDuration, msToUs } from '../../engine/kernel/time.ts'
-import type { Outcome, TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
+import type { ChartOutcome, TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import { periodOf } from '../faults/day-cues.ts'
 import { isServed, skippedStepsOf } from '../judging/shares.ts'
-import { type Fault, subjectsOf } from '../reading/demands.ts'
-import type { Machine, Part, Plan, Request } from '../reading/plan.ts'
+import { type DayFault, subjectsOf } from '../reading/demands.ts'
+import type { DesignPlan, Machine, Part, Request } from '../reading/plan.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { jobsOf, type RequestTrace } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
@@ -17,7 +17,7 @@ import { outcomeSeriesOf } from './outcomes.ts'
 import { backlogAt } from './running-system.ts'
 
 /** Empty for a fault that finds nothing to strike. */
-const labelOf = (plan: Plan, fault: Fault): string => {
+const labelOf = (plan: DesignPlan, fault: DayFault): string => {
   const [name = '', other = ''] = subjectsOf(fault).map(each => (plan.parts.has(each) ? each : placeNameOf(each)))
   const [first, second] = plan.parts.get(name)?.machines ?? []
   const { id } = first ?? ({} as Partial<Machine>)
@@ -78,7 +78,7 @@ const lastJobOf = (traces: readonly RequestTrace[]) =>
  * piles up, or if all were served and their jobs take much longer, it shows that work instead.
  * Null for a run without traffic, such as an aimed one.
  */
-export const dayChartOf = (run: DesignRun, harm?: Scene['harm']): TimeChartShape | null => {
+export const dayChartOf = (run: DesignRun, harm?: RequestScene['harm']): TimeChartShape | null => {
   const { plan, scenario, trafficEndUs } = run
   const { lastsMs, burst, derived } = scenario.day
   if (lastsMs === 0) return null
@@ -111,7 +111,7 @@ export const dayChartOf = (run: DesignRun, harm?: Scene['harm']): TimeChartShape
     ({ request, isCounted, sent, ended }) =>
       requests.includes(request) && ended !== null && (isCounted || sent.atUs > fromUs + msToUs(lastsMs)),
   )
-  const outcomeOf = (trace: RequestTrace): Outcome => {
+  const outcomeOf = (trace: RequestTrace): ChartOutcome => {
     if (!isServed(run, trace)) return 'failed'
     return skippedStepsOf(run, trace).length > 0 ? 'degraded' : 'served'
   }

@@ -6,10 +6,10 @@ import type { SystemShape } from '../../engine/lab/panels/shapes/system.ts'
 import type { TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { type DayResult, type Example, findHarm, keyOfExample } from '../explaining/day-result.ts'
-import { type Scene, sceneOf } from '../explaining/scene.ts'
-import { type Story, storyOf } from '../explaining/story.ts'
+import { type RequestScene, sceneOf } from '../explaining/scene.ts'
+import { type RequestStory, storyOf } from '../explaining/story.ts'
 import { isServed } from '../judging/shares.ts'
-import type { Part, Plan } from '../reading/plan.ts'
+import type { DesignPlan, Part } from '../reading/plan.ts'
 import { type DesignRun, runScenario } from '../running/run-scenario.ts'
 import { dayChartOf } from './day-chart.ts'
 import { daySystemOf, struckPartsOf } from './day-system.ts'
@@ -35,7 +35,7 @@ export interface DayPictures {
   /** The moment on the chart that shows most. */
   readonly momentMs: number
   /** A request that came to the harm, or else an ordinary one. Null if nobody sent any. */
-  readonly request: { readonly story: Story; readonly sequence: SceneSequence } | null
+  readonly request: { readonly story: RequestStory; readonly sequence: SceneSequence } | null
   /** `ms` is a time on the chart. The finding is a sentence on what the diagram shows of the cause. */
   systemAt(ms: number): SystemShape & { readonly finding: string | undefined }
   /** With the path that the requests have taken by then. */
@@ -45,7 +45,7 @@ export interface DayPictures {
 export const MOMENT_GRAIN_MS = 100
 
 /** One with the most steps, preferably at a struck part, from the middle of the day's fault or else of the day. */
-const ordinaryOf = (run: DesignRun, middleUs: number): Scene['harm'] | undefined => {
+const ordinaryOf = (run: DesignRun, middleUs: number): RequestScene['harm'] | undefined => {
   const served = [...run.traces.values()].filter(trace => trace.ended !== null && isServed(run, trace))
   const parts = struckPartsOf(run)
   const struck = served.filter(({ request }) =>
@@ -67,7 +67,7 @@ const peakMsOf = (run: DesignRun, part: Part, openingUs: number): number => {
 
 /** `earlier` saves running the day again if it is of the same scenario. */
 export function* picturesOf(
-  plan: Plan,
+  plan: DesignPlan,
   result: DayResult,
   cause: DayCause | undefined,
   earlier?: DayPictures,

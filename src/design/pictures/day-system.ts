@@ -1,17 +1,17 @@
 // The diagram at one moment of a day, with what is known of its faults and of the harm that they did.
 import { formatDuration, msToUs } from '../../engine/kernel/time.ts'
 import type { SystemPart, SystemShape } from '../../engine/lab/panels/shapes/system.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import { periodOf, SLOWDOWN } from '../faults/day-cues.ts'
-import { type Fault, subjectsOf } from '../reading/demands.ts'
+import { type DayFault, subjectsOf } from '../reading/demands.ts'
 import { type Part, partOf } from '../reading/plan.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { ratesOf } from '../running/traffic.ts'
 import { evidenceOf } from './evidence.ts'
 import { runningSystemOf } from './running-system.ts'
 
-const isActive = ({ plan, scenario }: DesignRun, fault: Fault, atUs: number): boolean => {
+const isActive = ({ plan, scenario }: DesignRun, fault: DayFault, atUs: number): boolean => {
   const [fromMs, toMs] = periodOf(plan, scenario.day, fault)
   return msToUs(fromMs) <= atUs && atUs < msToUs(toMs)
 }
@@ -63,7 +63,7 @@ const focusOf = (run: DesignRun, blamed: Part | undefined): readonly Part[] => {
 export const daySystemOf = (
   run: DesignRun,
   atUs: number,
-  focus: { readonly scene: Scene; readonly blamedFromUs: number; readonly showsPath: boolean } | null,
+  focus: { readonly scene: RequestScene; readonly blamedFromUs: number; readonly showsPath: boolean } | null,
 ): SystemShape => {
   const { plan, scenario } = run
   const hasTraffic = scenario.day.lastsMs > 0

@@ -1,11 +1,11 @@
 import type { SystemShape } from '../../engine/lab/panels/shapes/system.ts'
-import { isGroup, type Part, type Plan, type Step } from '../reading/plan.ts'
+import { type DesignPlan, isGroup, type Part, type Step } from '../reading/plan.ts'
 
 const textOfPart = (part: Part | undefined): string =>
   JSON.stringify(part && { ...part, machines: part.machines.map(({ place }) => place) })
 
 /** What a step does, where, and when among the others of its request. The steps within it count by themselves. */
-const textOfStep = (plan: Plan, step: Step | undefined, other: Plan): string => {
+const textOfStep = (plan: DesignPlan, step: Step | undefined, other: DesignPlan): string => {
   if (step === undefined) return ''
   const { at, target, runner, parent: _, steps: __, otherwise: ___, path: ____, ...settings } = step
   const shared = plan.requests.get(step.request)?.allSteps.filter(({ id }) => other.steps.has(id))
@@ -13,13 +13,17 @@ const textOfStep = (plan: Plan, step: Step | undefined, other: Plan): string => 
 }
 
 /** Selects the parts of `plan`, and the wires of its steps, that are different or missing in any of the `others`. */
-export const withDifferencesMarked = (system: SystemShape, plan: Plan, others: readonly Plan[]): SystemShape => {
+export const withDifferencesMarked = (
+  system: SystemShape,
+  plan: DesignPlan,
+  others: readonly DesignPlan[],
+): SystemShape => {
   const steps = [...plan.steps.values()].filter(
     step =>
       !isGroup(step) &&
       others.some(other => textOfStep(plan, step, other) !== textOfStep(other, other.steps.get(step.id), plan)),
   )
-  const hasWire = ({ wires }: Plan, from: string, to: string): boolean =>
+  const hasWire = ({ wires }: DesignPlan, from: string, to: string): boolean =>
     wires.some(wire => wire.from.name === from && wire.to.name === to)
   return {
     ...system,

@@ -2,7 +2,7 @@
 import { formatCount } from '../../engine/kernel/plural.ts'
 import type { SystemShape } from '../../engine/lab/panels/shapes/system.ts'
 import { isRepeat } from '../explaining/direct-causes.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { type Part, partOf } from '../reading/plan.ts'
 import { outcomeOf, type Span } from '../running/spans.ts'
 import { recentSpansTo, solePlaceOf, spansToPart } from './running-system.ts'
@@ -28,7 +28,7 @@ const evidence = (name: string, count: number, sentence: string): Evidence => ({
 })
 
 /** On a wire into the blamed part. Undefined if that part's gauge says it all. */
-export const evidenceOf = ({ run, harm }: Scene, from: Part, part: Part, atUs: number): Evidence | undefined => {
+export const evidenceOf = ({ run, harm }: RequestScene, from: Part, part: Part, atUs: number): Evidence | undefined => {
   const recent = (): readonly Span[] => recentSpansTo(run, part, atUs).filter(span => span.from.part === from)
   switch (harm.mechanism) {
     case 'stampede': {
@@ -69,7 +69,7 @@ export const evidenceOf = ({ run, harm }: Scene, from: Part, part: Part, atUs: n
 const NOTABLE_OVERLOAD = 1.05
 
 /** What the diagram of that moment shows of the cause, in a sentence. Undefined if it has no figure for it. */
-export const findingOf = (scene: Scene, { parts, wires }: SystemShape, atUs: number): string | undefined => {
+export const findingOf = (scene: RequestScene, { parts, wires }: SystemShape, atUs: number): string | undefined => {
   const { run, harm } = scene
   if (harm.part === undefined) return undefined
   const wire = wires.find(({ isEvidence }) => isEvidence)

@@ -4,15 +4,15 @@ import { groupBy } from '../../engine/kernel/group-by.ts'
 import type { NodeId } from '../../engine/kernel/ids.ts'
 import { sum } from '../../engine/kernel/sum.ts'
 import { msToUs } from '../../engine/kernel/time.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { tellFaults } from '../explaining/tell-faults.ts'
 import { periodOf } from '../faults/day-cues.ts'
 import { type Machine, primaryWordOf } from '../reading/plan.ts'
 import { primaryAt, wasOutAt } from '../running/observations.ts'
-import type { Note, Stamp } from '../running/spans.ts'
+import type { SpanNote, Stamp } from '../running/spans.ts'
 import type { Actor, SceneEvent } from './scene-event.ts'
 
-const labelOfTakeover = ({ run, harm }: Scene, { machine: { part }, atUs, index }: Note): string => {
+const labelOfTakeover = ({ run, harm }: RequestScene, { machine: { part }, atUs, index }: SpanNote): string => {
   const { cause } = run.interventions.findLast(event => event.index < index) ?? {}
   const isSplit =
     harm.mechanism === 'split-brain' && harm.part === part && cause?.type === 'act' && cause.kind === 'cut'
@@ -23,7 +23,7 @@ const labelOfTakeover = ({ run, harm }: Scene, { machine: { part }, atUs, index 
 
 /** Of all the links that are cut or healed, it shows the one whose ends matter most, and so the same one both times. */
 const eventsOfLink = (
-  { run, harm, roles, machines }: Scene,
+  { run, harm, roles, machines }: RequestScene,
   lanes: ReadonlySet<Actor>,
   stamp: Stamp,
   label: string,
@@ -45,7 +45,10 @@ const eventsOfLink = (
 }
 
 /** Without this row, a quick answer would seem to contradict the day. */
-const endsOfSlowness = ({ run: { plan, scenario }, roles, machines, lastUs }: Scene, lanes: ReadonlySet<Actor>) =>
+const endsOfSlowness = (
+  { run: { plan, scenario }, roles, machines, lastUs }: RequestScene,
+  lanes: ReadonlySet<Actor>,
+) =>
   (scenario.day.faults ?? []).flatMap((fault): readonly SceneEvent[] => {
     const atUs = msToUs(periodOf(plan, scenario.day, fault)[1])
     const isSeen = atUs <= lastUs && roles.some(({ trace }) => trace.sent.atUs < atUs)
@@ -54,7 +57,7 @@ const endsOfSlowness = ({ run: { plan, scenario }, roles, machines, lastUs }: Sc
   })
 
 /** Those of the story. A place that goes down is one moment there, but a crash on each of its lanes here. */
-export const eventsOfFaults = (scene: Scene, lanes: ReadonlySet<Actor>): readonly SceneEvent[] => {
+export const eventsOfFaults = (scene: RequestScene, lanes: ReadonlySet<Actor>): readonly SceneEvent[] => {
   const { run, machines } = scene
   const events = tellFaults(scene).flatMap(({ text, ...stamp }): readonly SceneEvent[] => {
     const change = run.statusChanges.find(({ index }) => index === stamp.index)

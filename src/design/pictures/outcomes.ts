@@ -1,4 +1,4 @@
-import type { Outcome, TimeSeries } from '../../engine/lab/panels/shapes/time-chart.ts'
+import type { ChartOutcome, TimeSeries } from '../../engine/lab/panels/shapes/time-chart.ts'
 import type { RequestTrace } from '../running/spans.ts'
 
 export interface Intervals {
@@ -10,7 +10,7 @@ export interface Intervals {
 /** Counts each request in the interval in which it was sent. One that was sent as the last ends counts for that. */
 export const outcomeSeriesOf = (
   traces: readonly RequestTrace[],
-  outcomeOf: (trace: RequestTrace) => Outcome,
+  outcomeOf: (trace: RequestTrace) => ChartOutcome,
   { fromUs, intervalUs, count }: Intervals,
 ): TimeSeries => {
   const counts = Array.from({ length: count }, () => ({ served: 0, degraded: 0, failed: 0 }))

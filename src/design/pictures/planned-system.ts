@@ -6,13 +6,13 @@ import type { SystemPart, SystemPlace, SystemShape } from '../../engine/lab/pane
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import { offeredLoadsOf, type Rates } from '../reading/offered-load.ts'
-import { type Database, distanceMsOf, failsOver, type Machine, type Part, type Plan } from '../reading/plan.ts'
+import { type Database, type DesignPlan, distanceMsOf, failsOver, type Machine, type Part } from '../reading/plan.ts'
 import { ratesOf } from '../running/traffic.ts'
 
 const formatRate = (perS: number): string => `${Number(perS.toFixed(perS < 10 ? 2 : 0))}/s`
 
 /** The messages a second that a primary gets from its replicas. */
-const replicationPerSOf = (plan: Plan, rates: Rates, part: Database, queriesPerS: number): number => {
+const replicationPerSOf = (plan: DesignPlan, rates: Rates, part: Database, queriesPerS: number): number => {
   const writes = [...plan.steps.values()].filter(step => step.target === part && step.action !== 'read')
   const confirmsReads = part.replication === 'majority' && part.reads === 'latest'
   const confirmedPerS = confirmsReads ? queriesPerS : sum(writes.map(({ request }) => rates[request] ?? 0))
@@ -20,7 +20,7 @@ const replicationPerSOf = (plan: Plan, rates: Rates, part: Database, queriesPerS
 }
 
 /** The share of each part's capacity that these rates need if nothing fails. A part without a limit has no entry. */
-export const plannedLoadsOf = (plan: Plan, perS: Rates): ReadonlyMap<Part, number> => {
+export const plannedLoadsOf = (plan: DesignPlan, perS: Rates): ReadonlyMap<Part, number> => {
   const rates = ratesOf(plan, { perS })
   return new Map(
     [...offeredLoadsOf(plan, rates)].flatMap(([part, { perS: queriesPerS, busy }]) => {
@@ -49,7 +49,7 @@ const capacityOf = (part: Part, perS: number): readonly string[] => {
 }
 
 /** A place is only worth a band if there is another. */
-const placesOf = (plan: Plan): readonly SystemPlace[] => {
+const placesOf = (plan: DesignPlan): readonly SystemPlace[] => {
   const machines = [...plan.machines.values()]
   const places = plan.places.flatMap(name => machines.find(({ place }) => place === name) ?? [])
   return (places.length < 2 ? [] : places).map(machine => {
@@ -59,7 +59,7 @@ const placesOf = (plan: Plan): readonly SystemPlace[] => {
 }
 
 /** A part's id is its name. Parts, machines and wires are in the plan's order. */
-export const plannedSystemOf = (plan: Plan, rates: Rates = {}, hasPrices = true): SystemShape => {
+export const plannedSystemOf = (plan: DesignPlan, rates: Rates = {}, hasPrices = true): SystemShape => {
   const [offered, loads, places] = [offeredLoadsOf(plan, rates), plannedLoadsOf(plan, rates), placesOf(plan)]
   const parts = [...plan.parts.values()].map((part): SystemPart => {
     const { name, kind, machines, price } = part

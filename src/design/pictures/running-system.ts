@@ -5,9 +5,17 @@ import { mean, sum } from '../../engine/kernel/sum.ts'
 import type { SystemMachine, SystemPart, SystemShape, SystemWire } from '../../engine/lab/panels/shapes/system.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import type { Rates } from '../reading/offered-load.ts'
-import { type App, type Database, failsOver, type Machine, type Part, type Plan, partOf } from '../reading/plan.ts'
+import {
+  type App,
+  type Database,
+  type DesignPlan,
+  failsOver,
+  type Machine,
+  type Part,
+  partOf,
+} from '../reading/plan.ts'
 import { type Period, primaryAt } from '../running/observations.ts'
-import type { Recording } from '../running/recorder.ts'
+import type { DesignRecording } from '../running/recorder.ts'
 import { answerOf, endUsOf, jobsOf, outcomeOf, type Span, wasRedirected } from '../running/spans.ts'
 import { plannedLoadsOf, plannedSystemOf } from './planned-system.ts'
 
@@ -20,7 +28,7 @@ const FAILING_SHARE = 0.1
 const MUCH_LESS = 0.5
 
 /** The second before the moment, or the first second of the traffic. */
-const windowAt = ({ traces }: Recording, atUs: number): Period => {
+const windowAt = ({ traces }: DesignRecording, atUs: number): Period => {
   const [first] = traces.values()
   const fromUs = Math.max(Math.min(atUs, first?.sent.atUs ?? 0), atUs - WINDOW_US)
   return { fromUs, toUs: fromUs + WINDOW_US }
@@ -28,29 +36,29 @@ const windowAt = ({ traces }: Recording, atUs: number): Period => {
 
 const isIn = (atUs: number, { fromUs, toUs }: Period): boolean => fromUs <= atUs && atUs < toUs
 
-export const spansToPart = ({ spansTo }: Recording, { machines }: Part): readonly Span[] =>
+export const spansToPart = ({ spansTo }: DesignRecording, { machines }: Part): readonly Span[] =>
   machines.flatMap(machine => spansTo.get(machine) ?? [])
 
 /** Those that a part was sent in the second that the diagram's loads stand for. */
-export const recentSpansTo = (run: Recording, part: Part, atUs: number): readonly Span[] => {
+export const recentSpansTo = (run: DesignRecording, part: Part, atUs: number): readonly Span[] => {
   const window = windowAt(run, atUs)
   return spansToPart(run, part).filter(({ sent }) => isIn(sent.atUs, window))
 }
 
-const statusAt = ({ statusChanges }: Recording, machine: Machine, atUs: number): SystemMachine['state'] => {
+const statusAt = ({ statusChanges }: DesignRecording, machine: Machine, atUs: number): SystemMachine['state'] => {
   const status = statusChanges.findLast(change => change.machine === machine && change.atUs <= atUs)?.status ?? 'up'
   return status === 'paused' ? 'frozen' : status
 }
 
 /** When its machine had answered it, given it up, or lost it in a crash. */
-const leftUsOf = ({ statusChanges }: Recording, { to, arrived, finished }: Span): number =>
+const leftUsOf = ({ statusChanges }: DesignRecording, { to, arrived, finished }: Span): number =>
   finished?.atUs ??
   statusChanges.find(
     ({ machine, status, index }) => machine === to && status === 'down' && index > (arrived?.index ?? 0),
   )?.atUs ??
   Infinity
 
-const waitingAt = (run: Recording, machine: Machine, atUs: number): number => {
+const waitingAt = (run: DesignRecording, machine: Machine, atUs: number): number => {
   const present = (run.spansTo.get(machine) ?? []).filter(
     span => (span.arrived?.atUs ?? Infinity) <= atUs && leftUsOf(run, span) > atUs,
   )
@@ -58,7 +66,7 @@ const waitingAt = (run: Recording, machine: Machine, atUs: number): number => {
   return Math.max(0, present.length - 1)
 }
 
-const unfinishedJobsOf = memoizeWeakly(({ traces }: Recording) =>
+const unfinishedJobsOf = memoizeWeakly(({ traces }: DesignRecording) =>
   [...traces.values()].flatMap(jobsOf).map(({ step, queued, done, deadLetter }) => ({
     queue: step.at,
     fromUs: queued.atUs,
@@ -67,7 +75,7 @@ const unfinishedJobsOf = memoizeWeakly(({ traces }: Recording) =>
 )
 
 /** The jobs that a queue holds, or the calls that wait at another part. Undefined for a part at which none can wait. */
-export const backlogAt = (run: Recording, part: Part, atUs: number): number | undefined => {
+export const backlogAt = (run: DesignRecording, part: Part, atUs: number): number | undefined => {
   if (part.kind === 'queue') return unfinishedJobsOf(run).filter(job => job.queue === part && isIn(atUs, job)).length
   const hasLimit = part.kind === 'app' || (part.kind === 'database' && part.capacity !== null)
   return hasLimit ? sum(part.machines.map(machine => waitingAt(run, machine, atUs))) : undefined
@@ -89,7 +97,7 @@ const keptUsOf = (spans: readonly Span[], { fromUs, toUs }: Period): number => {
 
 /** By Little's law: what arrives in a second, times how long each keeps its worker. Those that get none count too. */
 const loadOfServers = (
-  run: Recording,
+  run: DesignRecording,
   { workers, restMs }: App,
   machines: readonly Machine[],
   atUs: number,
@@ -110,14 +118,14 @@ const loadOfServers = (
   return sum(workUs) / (WINDOW_US * workers * machines.length)
 }
 
-const loadOfDatabaseMachine = (run: Recording, machine: Machine, atUs: number): number => {
+const loadOfDatabaseMachine = (run: DesignRecording, machine: Machine, atUs: number): number => {
   const window = windowAt(run, atUs)
   const queries = (run.spansTo.get(machine) ?? []).filter(({ arrived }) => arrived && isIn(arrived.atUs, window))
   const fromPeers = run.peerMessages.filter(message => message.to === machine && isIn(message.atUs, window))
   return (queries.length + fromPeers.length) / ((machine.part as Database).capacity?.perS ?? Infinity)
 }
 
-const ratesAt = (plan: Plan, run: Recording, atUs: number): Rates => {
+const ratesAt = (plan: DesignPlan, run: DesignRecording, atUs: number): Rates => {
   const window = windowAt(run, atUs)
   const recent = [...run.traces.values()].filter(({ sent }) => isIn(sent.atUs, window))
   return Object.fromEntries(
@@ -132,7 +140,12 @@ export const solePlaceOf = (machines: readonly Machine[]): string | undefined =>
   return isSole && place !== undefined ? placeNameOf(place) : undefined
 }
 
-const loadAt = (plan: Plan, run: Recording, part: Part, atUs: number): Pick<SystemPart, 'load' | 'loadIn'> => {
+const loadAt = (
+  plan: DesignPlan,
+  run: DesignRecording,
+  part: Part,
+  atUs: number,
+): Pick<SystemPart, 'load' | 'loadIn'> => {
   const up = part.machines.filter(machine => statusAt(run, machine, atUs) === 'up')
   if (part.kind === 'app') {
     // Callers keep to the servers of their own place, so the busiest place counts. A queue hands its jobs to any.
@@ -152,7 +165,12 @@ const loadAt = (plan: Plan, run: Recording, part: Part, atUs: number): Pick<Syst
 const isOrphan = ({ loss }: Span): boolean => loss?.leg === 'answer' && loss.reason === 'receiver-down'
 
 /** A call that is lost counts from when it is lost, and not only when its caller gives up. */
-const troubleOf = (run: Recording, from: Part, to: Part, atUs: number): Pick<SystemWire, 'trouble' | 'troubleIn'> => {
+const troubleOf = (
+  run: DesignRecording,
+  from: Part,
+  to: Part,
+  atUs: number,
+): Pick<SystemWire, 'trouble' | 'troubleIn'> => {
   const window = { fromUs: atUs - WINDOW_US / 2, toUs: atUs + 1 }
   const ended = spansToPart(run, to).filter(
     span =>
@@ -171,7 +189,12 @@ const troubleOf = (run: Recording, from: Part, to: Part, atUs: number): Pick<Sys
 }
 
 /** `rates` are those that the clients' boxes state. A load is what the part is offered, and so can exceed 1. */
-export const runningSystemOf = (plan: Plan, run: Recording, atUs: number, rates: Rates = {}): SystemShape => {
+export const runningSystemOf = (
+  plan: DesignPlan,
+  run: DesignRecording,
+  atUs: number,
+  rates: Rates = {},
+): SystemShape => {
   const planned = plannedSystemOf(plan, rates, false)
   return {
     ...planned,

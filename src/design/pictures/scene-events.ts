@@ -3,7 +3,7 @@
 import { formatDuration } from '../../engine/kernel/time.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import type { SequenceMark } from '../../engine/lab/panels/shapes/sequence.ts'
-import type { Role, Scene } from '../explaining/scene.ts'
+import type { RequestScene, Role } from '../explaining/scene.ts'
 import { distanceMsOf, type Machine } from '../reading/plan.ts'
 import { wasOut } from '../running/observations.ts'
 import { answerOf, lineOf, noteOf, type Span, type Stamp, wasRedirected } from '../running/spans.ts'
@@ -15,7 +15,7 @@ import { storeEventsOf } from './store-events.ts'
 /** A late answer is drawn when it arrives, because what overtook it may be the point. */
 const LATE_US = 10_000
 
-const eventsOfSpan = (scene: Scene, role: Role, span: Span): readonly SceneEvent[] => {
+const eventsOfSpan = (scene: RequestScene, role: Role, span: Span): readonly SceneEvent[] => {
   const { kind, step, sent, arrived, answer, returned, timedOut, loss, notes, parent } = span
   const actorOf = (machine: Machine): Actor => (machine.part.kind === 'clients' ? role : machine)
   // A balancer that only passes calls and answers on gets no lane.
@@ -72,7 +72,7 @@ const eventsOfSpan = (scene: Scene, role: Role, span: Span): readonly SceneEvent
 }
 
 /** Of the other requests around a stale read, only the write and the query that fetched the old value matter. */
-const isBeside = ({ harm }: Scene, { role, span, kind }: SceneEvent): boolean => {
+const isBeside = ({ harm }: RequestScene, { role, span, kind }: SceneEvent): boolean => {
   if (harm.stale === undefined || span === undefined || role?.trace === harm.trace) return false
   const fetches = harm.span?.source ? lineOf(harm.span.source) : []
   if (span.step?.action === 'read' && !fetches.includes(span)) return true
@@ -80,7 +80,7 @@ const isBeside = ({ harm }: Scene, { role, span, kind }: SceneEvent): boolean =>
 }
 
 /** A message that is drawn when it arrives may have a sender that has stopped in the meantime. */
-const withStoppedSender = ({ run }: Scene, event: SceneEvent): SceneEvent => {
+const withStoppedSender = ({ run }: RequestScene, event: SceneEvent): SceneEvent => {
   if (!event.isArrival || 'at' in event) return event
   const { status = 'up' } =
     run.statusChanges.findLast(({ machine, index }) => machine === event.from && index < event.stamp.index) ?? {}
@@ -95,7 +95,7 @@ const rankOf = (event: SceneEvent): number => {
 }
 
 /** In the order in which they happened, and up to where the story ends. */
-export const eventsOf = (scene: Scene): readonly SceneEvent[] => {
+export const eventsOf = (scene: RequestScene): readonly SceneEvent[] => {
   const { roles, harm, lastUs } = scene
   const calls = roles.flatMap(role => [
     ...role.spans.flatMap(span => eventsOfSpan(scene, role, span)),

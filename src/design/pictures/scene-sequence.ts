@@ -1,6 +1,6 @@
 import type { SequenceLane, SequenceRow, SequenceShape } from '../../engine/lab/panels/shapes/sequence.ts'
 import { clockOf } from '../explaining/explain-day.ts'
-import type { Scene } from '../explaining/scene.ts'
+import type { RequestScene } from '../explaining/scene.ts'
 import { storyOf } from '../explaining/story.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
 import { failsOver, type Machine, primaryWordOf } from '../reading/plan.ts'
@@ -18,11 +18,15 @@ export interface SceneSequence extends SequenceShape {
 
 const idOf = (actor: Actor): string => ('customer' in actor ? ` ${actor.customer}` : actor.id)
 
-const machineOf = (actor: Actor, { run }: Scene): Machine =>
+const machineOf = (actor: Actor, { run }: RequestScene): Machine =>
   'customer' in actor ? (run.plan.machines.get(actor.trace.op.client) as Machine) : actor
 
 /** Calls lead to the right. A second customer who has servers of their own comes from the right, as in a mirror. */
-const lanesOf = (scene: Scene, events: readonly SceneEvent[], last: readonly Actor[]): readonly SequenceLane[] => {
+const lanesOf = (
+  scene: RequestScene,
+  events: readonly SceneEvent[],
+  last: readonly Actor[],
+): readonly SequenceLane[] => {
   const calls = events.filter(({ kind }) => kind === 'call')
   const actors = [...new Set([...[...calls, ...events].flatMap(actorsOf), ...last])]
   const parts = [...new Set(actors.flatMap(actor => ('customer' in actor ? [] : actor.part)))]
@@ -57,7 +61,7 @@ const lanesOf = (scene: Scene, events: readonly SceneEvent[], last: readonly Act
 }
 
 /** Crashes and lost messages stand out by themselves. This is the step that looks harmless, and is not. */
-const decisiveOf = ({ harm, roles }: Scene, events: readonly SceneEvent[]): SceneEvent | undefined => {
+const decisiveOf = ({ harm, roles }: RequestScene, events: readonly SceneEvent[]): SceneEvent | undefined => {
   const { promise, span, stale, mechanism } = harm
   if (promise === undefined) return undefined
   if (stale) return events.find(event => event.span === span && event.kind === 'reply')
@@ -79,7 +83,11 @@ const decisiveOf = ({ harm, roles }: Scene, events: readonly SceneEvent[]): Scen
 }
 
 /** A write of a whole list says whose item it erases, if the machine had been seen to store that item. */
-const labelOfDecisive = ({ roles: [harmed] }: Scene, events: readonly SceneEvent[], decisive: SceneEvent): string => {
+const labelOfDecisive = (
+  { roles: [harmed] }: RequestScene,
+  events: readonly SceneEvent[],
+  decisive: SceneEvent,
+): string => {
   const { kind, label, stores, role } = decisive
   if (stores === undefined) return label
   const before = events
@@ -93,14 +101,14 @@ const labelOfDecisive = ({ roles: [harmed] }: Scene, events: readonly SceneEvent
 const gapOf = ({
   run,
   harm: { promise, trace },
-}: Scene): { readonly at: Machine; readonly label: string } | undefined => {
+}: RequestScene): { readonly at: Machine; readonly label: string } | undefined => {
   const [step] = promise && 'every' in promise ? effectsNamed(run.plan, trace.request.name, promise.has) : []
   const [at] = step ? authoritativeMachines(run, step.target) : []
   return at && { at, label: `has no ${step?.name}` }
 }
 
 /** It has the requests, names and clock of the scene's story. If somebody came to harm, it ends on a breach. */
-export const sequenceOf = (scene: Scene): SceneSequence => {
+export const sequenceOf = (scene: RequestScene): SceneSequence => {
   const { run, harm, roles } = scene
   const story = storyOf(run, harm)
   const timeOf = clockOf(story)

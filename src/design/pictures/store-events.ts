@@ -3,15 +3,15 @@ import { groupBy } from '../../engine/kernel/group-by.ts'
 import { msToUs } from '../../engine/kernel/time.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { membersOf } from '../explaining/narrator.ts'
-import type { Role, Scene } from '../explaining/scene.ts'
+import type { RequestScene, Role } from '../explaining/scene.ts'
 import { stepWriting, writerOf } from '../explaining/tell-copies.ts'
 import { distanceMsOf, type Part, replicationOf, type Step } from '../reading/plan.ts'
-import { copiesOf, type Note } from '../running/spans.ts'
+import { copiesOf, type SpanNote } from '../running/spans.ts'
 import { labelOfStored } from './call-labels.ts'
 import type { SceneEvent } from './scene-event.ts'
 
 /** Replicas get lanes only if the harm is about what they hold, or about waiting for them. */
-const showsCopies = ({ harm: { part, stale, span } }: Scene, database: Part): boolean => {
+const showsCopies = ({ harm: { part, stale, span } }: RequestScene, database: Part): boolean => {
   const query = stale && span ? (span.source ?? span) : undefined
   const [original] = stale && span?.step ? copiesOf(stale.missed, span.step) : []
   return part === database || (query?.to.part === database && query.to !== original?.machine)
@@ -24,7 +24,7 @@ const verbOf = ({ target, undoes, action }: Step): string => {
   return replicationOf(target) === 'majority' ? 'applies' : 'stores'
 }
 
-const eventsOfNote = (scene: Scene, role: Role, step: Step, note: Note): SceneEvent | [] => {
+const eventsOfNote = (scene: RequestScene, role: Role, step: Step, note: SpanNote): SceneEvent | [] => {
   const { trace, spans } = role
   const { machine } = note
   const label = labelOfStored(scene, trace, step, note)
@@ -53,7 +53,7 @@ const eventsOfNote = (scene: Scene, role: Role, step: Step, note: Note): SceneEv
 }
 
 /** The first copy to each machine that was lost, or that arrived in vain because a later write had won. */
-const failedCopiesOf = (scene: Scene, role: Role, step: Step): readonly SceneEvent[] => {
+const failedCopiesOf = (scene: RequestScene, role: Role, step: Step): readonly SceneEvent[] => {
   const { trace } = role
   const label = `copy of ${labelOfStored(scene, trace, step)}`
   const copies = trace.copies.filter(({ from }) => from.part === step.target)
@@ -67,7 +67,7 @@ const failedCopiesOf = (scene: Scene, role: Role, step: Step): readonly SceneEve
   })
 }
 
-export const storeEventsOf = (scene: Scene, role: Role): readonly SceneEvent[] => {
+export const storeEventsOf = (scene: RequestScene, role: Role): readonly SceneEvent[] => {
   const { trace, spans } = role
   const steps = new Set(spans.flatMap(({ step }) => (step && step.action !== 'read' ? membersOf(step) : [])))
   const writes = trace.notes.flatMap(note => {

@@ -5,7 +5,7 @@ import type { DeepReadonly } from '../../engine/lab/definition/deep-readonly.ts'
 import type { aimedFaultSchema, daySchema, promiseSchema, stepPromiseSchema } from './demands-schema.ts'
 
 export type DayDefinition = DeepReadonly<z.infer<typeof daySchema>>
-export type Fault = NonNullable<DayDefinition['faults']>[number]
+export type DayFault = NonNullable<DayDefinition['faults']>[number]
 export type StepPromise = DeepReadonly<z.infer<typeof stepPromiseSchema>>
 export type DataPromise = DeepReadonly<z.infer<typeof promiseSchema>> | StepPromise
 export type ReadPromise = Extract<DataPromise, { freshMs: number } | { seesOwn: string }>
@@ -52,7 +52,7 @@ export interface Demands {
 export const servedOn = (day: Day, served: Demands['served']): Demands['served'] => ({ ...served, ...day.served })
 
 /** The parts or places that a fault strikes. */
-export const subjectsOf = (fault: Fault): readonly string[] => {
+export const subjectsOf = (fault: DayFault): readonly string[] => {
   if ('cut' in fault) return fault.cut
   if ('loses' in fault) return fault.loses
   return Object.values(fault).filter(value => typeof value === 'string')

@@ -1,4 +1,4 @@
-import { type Action, flatten, type Step } from './plan.ts'
+import { flatten, type Step, type StepAction } from './plan.ts'
 
 /**
  * What an action leaves behind. `once` and `every` count each `record` and each `handover` to another app, also within
@@ -7,7 +7,7 @@ import { type Action, flatten, type Step } from './plan.ts'
  */
 type Effect = 'none' | 'record' | 'handover' | 'idempotent' | 'job'
 
-const EFFECTS: { readonly [action in Action]: Effect } = {
+const EFFECTS: { readonly [action in StepAction]: Effect } = {
   read: 'none',
   sequence: 'none',
   parallel: 'none',

@@ -1,7 +1,7 @@
 // How large a design of one's own may be. Every part and link adds days, and every step adds work to each of them.
 import type { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { MAX_MACHINES } from './defaults.ts'
-import { ancestorsOf, isGroup, type Plan } from './plan.ts'
+import { ancestorsOf, type DesignPlan, isGroup } from './plan.ts'
 import { errorIf } from './validate-design.ts'
 
 const MAX_PARTS = 30
@@ -12,7 +12,7 @@ const MAX_CALL_DEPTH = 6
 /** A timer that fires every few milliseconds would fill a day with messages. */
 const MIN_INTERVAL_MS = 50
 
-export const limitErrorsOf = ({ design, machines, places, requests }: Plan): readonly LabError[] => {
+export const limitErrorsOf = ({ design, machines, places, requests }: DesignPlan): readonly LabError[] => {
   const counts = [
     [['parts'], Object.keys(design.parts).length, MAX_PARTS, 'parts', 'leave out those that matter least'],
     [['parts'], machines.size, MAX_MACHINES, 'machines', 'lower the counts, and give each machine more workers'],

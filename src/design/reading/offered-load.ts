@@ -1,7 +1,7 @@
 // The load that a calm day offers each part, by arithmetic: what would arrive if nothing failed, waited or was retried.
 import { sum } from '../../engine/kernel/sum.ts'
 import { relayOptions } from '../../engine/protocols/queues/relay.ts'
-import { type App, isGroup, type Part, type Plan, partOf, partsOfKind, type Step } from './plan.ts'
+import { type App, type DesignPlan, isGroup, type Part, partOf, partsOfKind, type Step } from './plan.ts'
 import { callsOf, usualMsOf } from './step-times.ts'
 
 export interface OfferedLoad {
@@ -13,11 +13,11 @@ export interface OfferedLoad {
 /** Requests a second, by kind. One that is missing has its usual load. */
 export type Rates = { readonly [request: string]: number }
 
-const rateOf = (plan: Plan, rates: Rates, request: string): number =>
+const rateOf = (plan: DesignPlan, rates: Rates, request: string): number =>
   Object.hasOwn(rates, request) ? (rates[request] ?? 0) : (plan.requests.get(request)?.perS ?? 0)
 
 /** The share of a step's reads that its cache passes on: one after each expiry and each invalidation. */
-export const missRateOf = (plan: Plan, rates: Rates, { at, name, record }: Step): number => {
+export const missRateOf = (plan: DesignPlan, rates: Rates, { at, name, record }: Step): number => {
   const sharing = [...plan.steps.values()].filter(step => step.at === at && step.name === name && !step.isFallback)
   const perSOf = (isRead: boolean): number =>
     sum(sharing.filter(({ action }) => (action === 'read') === isRead).map(step => rateOf(plan, rates, step.request)))
@@ -36,7 +36,7 @@ const shareOfBusiest = ({ target, action, primary }: Step): number => {
   return 1 / (isSpread ? target.machines.length : isLocal ? places : 1)
 }
 
-export const offeredLoadsOf = (plan: Plan, rates: Rates = {}): ReadonlyMap<Part, OfferedLoad> => {
+export const offeredLoadsOf = (plan: DesignPlan, rates: Rates = {}): ReadonlyMap<Part, OfferedLoad> => {
   const tallies = new Map([...plan.parts.values()].map(part => [part, { perS: 0, work: 0 }]))
   const offer = (part: Part, perS: number, work = 0): void => {
     const tally = tallies.get(part) as { perS: number; work: number }

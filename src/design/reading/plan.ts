@@ -95,7 +95,7 @@ export interface Machine {
  * `invoke` is a `call` to an app. A `write` through a cache is a `sequence` that ends in `invalidate`.
  * A transaction is a `sequence` of what it does at once, and then a `commit` that carries its writes.
  */
-export type Action =
+export type StepAction =
   | 'read'
   | 'write'
   | 'save'
@@ -115,7 +115,7 @@ export interface Step {
   readonly request: string
   /** Where the file has it. */
   readonly path: DefinitionPath
-  readonly action: Action
+  readonly action: StepAction
   /** The value, record, list or call. */
   readonly name: string
   /** Where its calls go. For a group of steps, the runner. */
@@ -168,7 +168,7 @@ export interface Wire {
   readonly kind: 'call' | 'optional' | 'fallback' | 'job' | 'outbox'
 }
 
-export interface Plan {
+export interface DesignPlan {
   readonly design: Design
   readonly parts: ReadonlyMap<string, Part>
   readonly machines: ReadonlyMap<NodeId, Machine>
@@ -179,13 +179,13 @@ export interface Plan {
   readonly places: readonly string[]
 }
 
-type Parts = Pick<Plan, 'parts'>
+type Parts = Pick<DesignPlan, 'parts'>
 
 /** `name` must be in the plan. */
 export const partOf = ({ parts }: Parts, name: string): Part => parts.get(name) as Part
 
 /** `name` must be in the plan. */
-export const requestOf = ({ requests }: Plan, name: string): Request => requests.get(name) as Request
+export const requestOf = ({ requests }: DesignPlan, name: string): Request => requests.get(name) as Request
 
 export const partsOfKind = <Kind extends Part['kind']>(
   { parts }: Parts,
@@ -213,7 +213,7 @@ export const ancestorsOf = ({ parent }: Step): readonly Step[] => (parent ? [par
 export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]
 
 /** The calls that wait for a step, and its clients unless it is part of a job. */
-export const layersAbove = (plan: Plan, step: Step): readonly (Step | Clients)[] => {
+export const layersAbove = (plan: DesignPlan, step: Step): readonly (Step | Clients)[] => {
   const { parent } = step
   if (parent === null) return [requestOf(plan, step.request).clients]
   if (isGroup(parent) || parent.otherwise.includes(step)) return layersAbove(plan, parent)
@@ -254,10 +254,10 @@ export const carrierOf = (step: Step): Step =>
 export const makesCalls = (step: Step): boolean => !isGroup(step) && carrierOf(step) === step && step.undoes === null
 
 /** The steps that take this one back, whether the file asks for that here or at a step around it. */
-export const undosOf = ({ steps }: Plan, step: Step): readonly Step[] =>
+export const undosOf = ({ steps }: DesignPlan, step: Step): readonly Step[] =>
   [...steps.values()].filter(({ undoes }) => undoes?.step === step)
 
-export const stepsThat = (plan: Plan, action: Action, name: string): readonly Step[] =>
+export const stepsThat = (plan: DesignPlan, action: StepAction, name: string): readonly Step[] =>
   [...plan.steps.values()].filter(step => step.action === action && step.name === name && step.undoes === null)
 
 export const replicationOf = (part: Part): Database['replication'] | null =>
@@ -293,10 +293,14 @@ export const priceOf = ({ parts }: Parts): number =>
   sum([...parts.values()].map(({ price, machines }) => price * machines.length))
 
 /** How long a message takes because of the machines' places; 0 within a place. */
-export const distanceMsOf = ({ design: { distances } }: Pick<Plan, 'design'>, from: Machine, to: Machine): number =>
+export const distanceMsOf = (
+  { design: { distances } }: Pick<DesignPlan, 'design'>,
+  from: Machine,
+  to: Machine,
+): number =>
   distances === undefined
     ? 0
     : (lookup(distances, `${from.place}|${to.place}`) ?? lookup(distances, `${to.place}|${from.place}`) ?? 0)
 
-export const machinesIn = ({ machines }: Plan, partOrPlace: string): readonly Machine[] =>
+export const machinesIn = ({ machines }: DesignPlan, partOrPlace: string): readonly Machine[] =>
   [...machines.values()].filter(({ part, place }) => part.name === partOrPlace || place === partOrPlace)

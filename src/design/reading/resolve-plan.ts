@@ -1,11 +1,11 @@
-import { type App, behind, type Clients, flatten, type Plan, partOf, type Request } from './plan.ts'
+import { type App, behind, type Clients, type DesignPlan, flatten, partOf, type Request } from './plan.ts'
 import { resolveParts } from './resolve-parts.ts'
 import { resolveList } from './resolve-steps.ts'
 import { wiresFrom } from './resolve-wires.ts'
 import type { Design } from './schema.ts'
 import { allWrittenSteps, writtenStepsOf } from './written-steps.ts'
 
-const resolvePlan = (design: Design): Plan => {
+const resolvePlan = (design: Design): DesignPlan => {
   const plan = { design, parts: resolveParts(design) }
   const ids = new Set<string>()
   const saved = allWrittenSteps(design).filter(({ verb }) => verb === 'save')
@@ -32,10 +32,10 @@ const resolvePlan = (design: Design): Plan => {
   }
 }
 
-const plans = new WeakMap<Design, Plan>()
+const plans = new WeakMap<Design, DesignPlan>()
 
 /** `referenceErrorsOf` must have found nothing in the design, which must not change afterwards. */
-export const planOf = (design: Design): Plan => {
+export const planOf = (design: Design): DesignPlan => {
   const plan = plans.get(design) ?? resolvePlan(design)
   plans.set(design, plan)
   return plan

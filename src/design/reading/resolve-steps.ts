@@ -1,21 +1,21 @@
 // The steps of a file as the tree of a plan.
 
 import { DEFAULTS } from './defaults.ts'
-import { type Action, type App, behind, type Part, type Plan, partOf, type Step } from './plan.ts'
+import { type App, behind, type DesignPlan, type Part, partOf, type Step, type StepAction } from './plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from './step-times.ts'
 import { databasesOf, fallbackStepsOf, innerStepsOf, isWrite, usesOutbox, type WrittenStep } from './written-steps.ts'
 
 type Draft = { -readonly [field in keyof Step]: Step[field] }
 
 interface Scope extends Pick<Step, 'request' | 'runner' | 'isAwaited' | 'isFallback' | 'parent'> {
-  readonly plan: Pick<Plan, 'design' | 'parts'>
+  readonly plan: Pick<DesignPlan, 'design' | 'parts'>
   readonly ids: Set<string>
   /** The names that some request saves. */
   readonly records: ReadonlySet<string>
 }
 
 /** One operation needs one order of writes, or a set that can be merged. */
-const canBeAtomic = (action: Action, part: Part): boolean =>
+const canBeAtomic = (action: StepAction, part: Part): boolean =>
   part.kind === 'database' &&
   (part.replication === 'multi-primary' ? action === 'add' && part.merges : part.replication !== 'leaderless')
 
@@ -26,7 +26,7 @@ const uniqueId = ({ request, ids }: Scope, name: string): string => {
   return id
 }
 
-const draftOf = (scope: Scope, { definition, path, verb, name }: WrittenStep, action: Action, at: Part): Draft => {
+const draftOf = (scope: Scope, { definition, path, verb, name }: WrittenStep, action: StepAction, at: Part): Draft => {
   const { request, runner, isAwaited, isFallback, parent, plan } = scope
   // Repeating a read or a write does no harm, but repeating a call or a message may.
   const defaultRetries = verb === 'call' || verb === 'enqueue' ? 0 : DEFAULTS.step.retries
@@ -79,7 +79,7 @@ const withTimeout = (scope: Scope, { definition }: WrittenStep, step: Draft): Dr
 /** As with Redis, the app commits first and then deletes the entry, and can crash in between. */
 const writeAside = (scope: Scope, written: WrittenStep, cache: Part): Draft => {
   const group = draftOf(scope, written, 'sequence', scope.runner)
-  const member = (action: Action, at: Part): Step =>
+  const member = (action: StepAction, at: Part): Step =>
     withTimeout(scope, written, { ...draftOf({ ...scope, parent: group }, written, action, at), optional: false })
   group.steps = [member('write', behind(scope.plan, cache)), member('invalidate', cache)]
   return group
@@ -106,7 +106,7 @@ const resolveTransaction = (scope: Scope, written: WrittenStep): Draft => {
   const isDeferred = (member: WrittenStep): boolean => isWrite(member) || usesOutbox(member)
   const group = draftOf(scope, written, 'sequence', scope.runner)
   const inner = { ...scope, parent: group }
-  const helper = (member: WrittenStep, action: Action, at: Part): Draft => {
+  const helper = (member: WrittenStep, action: StepAction, at: Part): Draft => {
     const step = draftOf(inner, { ...member, definition: { ...written.definition, stopIfDone: false } }, action, at)
     return Object.assign(step, { optional: false, record: member.verb === 'save', path: written.path })
   }
@@ -133,7 +133,7 @@ const resolveTransaction = (scope: Scope, written: WrittenStep): Draft => {
       withJob(
         deferred,
         member,
-        draftOf(deferred, member, member.verb as Action, isWrite(member) ? database : partOf(plan, member.at)),
+        draftOf(deferred, member, member.verb as StepAction, isWrite(member) ? database : partOf(plan, member.at)),
       ),
     )
   const deletions = members

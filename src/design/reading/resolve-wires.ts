@@ -2,10 +2,10 @@ import { groupBy } from '../../engine/kernel/group-by.ts'
 import {
   ancestorsOf,
   carrierOf,
+  type DesignPlan,
   isGroup,
   makesCalls,
   type Part,
-  type Plan,
   partOf,
   type Step,
   type Wire,
@@ -24,7 +24,7 @@ const wireKindOf = (step: Step): Wire['kind'] => {
   return around.some(({ optional }) => optional) ? 'optional' : 'call'
 }
 
-export const wiresFrom = (plan: Pick<Plan, 'parts'>, steps: readonly Step[], from: Part): readonly Wire[] => {
+export const wiresFrom = (plan: Pick<DesignPlan, 'parts'>, steps: readonly Step[], from: Part): readonly Wire[] => {
   if (from.kind === 'queue') return from.consumers.map(name => ({ from, to: partOf(plan, name), kind: 'job' }))
   if (from.kind === 'cache') return [{ from, to: partOf(plan, from.of), kind: 'call' }]
   if ('to' in from) return [{ from, to: partOf(plan, from.to), kind: 'call' }]

@@ -3,7 +3,16 @@
 import { sum } from '../../engine/kernel/sum.ts'
 import { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { missRateOf, offeredLoadsOf } from './offered-load.ts'
-import { type App, type Database, isGroup, type Part, type Plan, partOf, partsOfKind, withAncestors } from './plan.ts'
+import {
+  type App,
+  type Database,
+  type DesignPlan,
+  isGroup,
+  type Part,
+  partOf,
+  partsOfKind,
+  withAncestors,
+} from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
 
@@ -27,7 +36,7 @@ const STEP = 1.15
 export const SCALING_TOLERANCE = 0.1
 
 /** How many times the limits the requests are. */
-const excessOfRequests = (plan: Plan, peak: number): number => {
+const excessOfRequests = (plan: DesignPlan, peak: number): number => {
   const requests = [...plan.requests.values()]
   return Math.max(
     sum(requests.map(({ perS }) => perS)) / LIMITS.requests,
@@ -35,13 +44,13 @@ const excessOfRequests = (plan: Plan, peak: number): number => {
   )
 }
 
-const excessOfCalls = (plan: Plan): number =>
+const excessOfCalls = (plan: DesignPlan): number =>
   sum([...offeredLoadsOf(plan)].map(([{ kind }, { perS }]) => (kind === 'clients' ? 0 : perS))) / LIMITS.calls
 
-const busyOf = (plan: Plan, { name }: Part): number => offeredLoadsOf(plan).get(partOf(plan, name))?.busy ?? 0
+const busyOf = (plan: DesignPlan, { name }: Part): number => offeredLoadsOf(plan).get(partOf(plan, name))?.busy ?? 0
 
 /** Whether one request can queue behind its own calls at a part. More capacity there would hide that. */
-const isBottleneck = ({ requests }: Plan, part: Part): boolean =>
+const isBottleneck = ({ requests }: DesignPlan, part: Part): boolean =>
   [...requests.values()].some(request => {
     const calls = request.allSteps.filter(step => step.target.name === part.name && !isGroup(step))
     const callsItself = calls.flatMap(withAncestors).some(({ runner }) => runner.name === part.name)
@@ -58,7 +67,7 @@ const withParts = (design: Design, change: (part: Part) => Partial<PartDefinitio
   ),
 })
 
-const withColdCaches = (design: Design): Plan =>
+const withColdCaches = (design: Design): DesignPlan =>
   planOf(withParts(design, ({ kind }) => (kind === 'cache' ? { ttlMs: 0 } : {})))
 
 /** It follows the load that arrives when the caches are empty, unless that leaves it too busy when they are full. */
@@ -74,8 +83,8 @@ const scaleDatabase = (real: Design, scaled: Design, part: Database): Partial<Pa
 
 /** Workers come whole. With `rests`, there are rather too many, and each rests after a request to make up for that. */
 const scaleApp = (
-  real: Plan,
-  scaled: Plan,
+  real: DesignPlan,
+  scaled: DesignPlan,
   app: App,
   rests: boolean,
 ): { readonly set: Partial<PartDefinition>; readonly restMs: number } => {
@@ -118,8 +127,8 @@ const scaleBy = (design: Design, factor: number, rests: boolean, minPerS: number
 
 /** The first part that scaling would change too much, and how. */
 const distortionOf = (
-  real: Plan,
-  scaled: Plan,
+  real: DesignPlan,
+  scaled: DesignPlan,
   peak: number,
 ): { readonly part: Part; readonly how: string } | undefined => {
   const unlike = [...partsOfKind(real, 'app'), ...partsOfKind(real, 'database')].find(part => {

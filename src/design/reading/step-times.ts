@@ -1,13 +1,13 @@
 // How long steps take, by arithmetic.
 import { sum } from '../../engine/kernel/sum.ts'
-import { type App, distanceMsOf, isGroup, type Part, type Plan, patienceMsOf, type Step } from './plan.ts'
+import { type App, type DesignPlan, distanceMsOf, isGroup, type Part, patienceMsOf, type Step } from './plan.ts'
 
 /** The mean for a message within one place. */
 export const HOP_MS = 1.5
 
 export const BACKOFF = { firstMs: 100, maxMs: 2000 }
 
-type Geography = Pick<Plan, 'design'>
+type Geography = Pick<DesignPlan, 'design'>
 
 /** From the worst placed of the caller's machines to the callee's first, which is the primary if it has one. */
 const roundTripMs = (plan: Geography, from: Part, to: Part): number => {

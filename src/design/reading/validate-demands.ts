@@ -4,20 +4,24 @@ import {
   CONFIRMED,
   type DataPromise,
   type Day,
-  type Fault,
+  type DayFault,
   isAboutStep,
   type ReadPromise,
   stepNameOf,
   subjectsOf,
 } from './demands.ts'
 import { isEffect } from './effects.ts'
-import { type Plan, requestOf } from './plan.ts'
+import { type DesignPlan, requestOf } from './plan.ts'
 import { readsOf } from './promised-steps.ts'
 import { errorIf, nameErrors, partErrors } from './validate-design.ts'
 
 const SERVERS = ['balancer', 'app', 'cache', 'queue', 'provider', 'database'] as const
 
-const faultErrors = ({ design, parts, places }: Plan, fault: Fault, path: DefinitionPath): readonly LabError[] => {
+const faultErrors = (
+  { design, parts, places }: DesignPlan,
+  fault: DayFault,
+  path: DefinitionPath,
+): readonly LabError[] => {
   if ('poison' in fault) return partErrors(design, fault.poison, ['queue'], path)
   if ('lag' in fault) return partErrors(design, fault.lag, ['database'], path)
   if ('slow' in fault) return partErrors(design, fault.slow, SERVERS, path)
@@ -28,7 +32,7 @@ const faultErrors = ({ design, parts, places }: Plan, fault: Fault, path: Defini
 }
 
 export const dayErrorsOf = (
-  plan: Plan,
+  plan: DesignPlan,
   { perS = {}, served = {}, withinMs, timedTo = {}, burst, faults = [] }: Day,
   path: DefinitionPath,
 ): readonly LabError[] => [
@@ -48,7 +52,7 @@ export const dayErrorsOf = (
   ...faults.flatMap((fault, index) => faultErrors(plan, fault, [...path, 'faults', index])),
 ]
 
-const readPromiseErrors = (plan: Plan, promise: ReadPromise, path: DefinitionPath): readonly LabError[] => {
+const readPromiseErrors = (plan: DesignPlan, promise: ReadPromise, path: DefinitionPath): readonly LabError[] => {
   const { request } = promise
   const { allSteps } = requestOf(plan, request)
   const values = allSteps.filter(({ action }) => action === 'read').map(({ name }) => name)
@@ -64,7 +68,7 @@ const readPromiseErrors = (plan: Plan, promise: ReadPromise, path: DefinitionPat
   )
 }
 
-export const promiseErrorsOf = (plan: Plan, promise: DataPromise, path: DefinitionPath): readonly LabError[] => {
+export const promiseErrorsOf = (plan: DesignPlan, promise: DataPromise, path: DefinitionPath): readonly LabError[] => {
   const { request } = promise
   if (!plan.requests.has(request)) return nameErrors('request', request, [...plan.requests.keys()], path)
   if ('freshMs' in promise || 'seesOwn' in promise) return readPromiseErrors(plan, promise, path)

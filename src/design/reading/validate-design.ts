@@ -4,10 +4,10 @@ import { lookup } from '../../engine/kernel/lookup.ts'
 import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { type DefinitionPath, LabError } from '../../engine/lab/definition/lab-error.ts'
 import {
+  type DesignPlan,
   hasNoPrimary,
   hasPrimaryAndReplicas,
   isListStep,
-  type Plan,
   partsOfKind,
   replicationOf,
   type Step,
@@ -21,8 +21,8 @@ import {
   databasesOf,
   innerStepsOf,
   isWrite,
+  type StepVerb,
   usesOutbox,
-  type Verb,
   type WrittenStep,
 } from './written-steps.ts'
 
@@ -54,7 +54,7 @@ export const partErrors = (
   )
 }
 
-const TARGET_KINDS: { readonly [kind in Kind]?: readonly Kind[] } & { readonly [verb in Verb]: readonly Kind[] } = {
+const TARGET_KINDS: { readonly [kind in Kind]?: readonly Kind[] } & { readonly [verb in StepVerb]: readonly Kind[] } = {
   clients: ['balancer', 'app'],
   balancer: ['app'],
   cache: ['database'],
@@ -152,7 +152,7 @@ export const referenceErrorsOf = (design: Design): readonly LabError[] => [
 ]
 
 /** A list cannot share its name with another kind of value, and a database that merges holds nothing but lists. */
-const listErrors = (plan: Plan, step: Step): readonly LabError[] => {
+const listErrors = (plan: DesignPlan, step: Step): readonly LabError[] => {
   const { action, name, at, target, stock, path } = step
   if ((action === 'write' || action === 'save') && target.kind === 'database' && target.merges)
     return [new LabError(path, `only lists can be merged; ${action} this elsewhere, or leave out "conflicts".`)]
@@ -166,7 +166,7 @@ const listErrors = (plan: Plan, step: Step): readonly LabError[] => {
 }
 
 /** A table has a unique constraint or lacks it, whoever writes to it. */
-const recordErrors = (plan: Plan, { action, name, target, unique, path }: Step): readonly LabError[] =>
+const recordErrors = (plan: DesignPlan, { action, name, target, unique, path }: Step): readonly LabError[] =>
   errorIf(
     action === 'save' && unique && stepsThat(plan, 'save', name).some(each => each.target === target && !each.unique),
     path,
@@ -214,7 +214,7 @@ const orderErrors = (step: Step): readonly LabError[] => {
   ]
 }
 
-const databaseErrors = (plan: Plan): readonly LabError[] =>
+const databaseErrors = (plan: DesignPlan): readonly LabError[] =>
   partsOfKind(plan, 'database').flatMap(part => {
     const { name, reads, replication, capacity } = part
     const hasBoth = 'messagesPerS' in (plan.design.parts[name] ?? {})

@@ -4,18 +4,18 @@ import type { Design, StepDefinition } from './schema.ts'
 
 /** In the order of `stepSchema`'s forms, by which the errors in a step are assigned to the form that was meant. */
 export const VERBS = ['read', 'write', 'save', 'add', 'take', 'call', 'enqueue', 'parallel', 'transaction'] as const
-export type Verb = (typeof VERBS)[number]
+export type StepVerb = (typeof VERBS)[number]
 
-type WithVerb = { [verb in Verb]: { readonly [key in verb]: unknown } }[Verb]
+type WithVerb = { [verb in StepVerb]: { readonly [key in verb]: unknown } }[StepVerb]
 
 /** Its caller fails to compile if a kind of step is missing from `VERBS`. */
-const verbOf = (definition: WithVerb): Verb => VERBS.find(verb => verb in definition) as Verb
+const verbOf = (definition: WithVerb): StepVerb => VERBS.find(verb => verb in definition) as StepVerb
 
 /** A step as the file has it. */
 export interface WrittenStep {
   readonly definition: StepDefinition
   readonly path: DefinitionPath
-  readonly verb: Verb
+  readonly verb: StepVerb
   /** What follows the verb. A group goes by its verb. */
   readonly name: string
   /** Empty for a group. */
@@ -59,7 +59,7 @@ export const allWrittenSteps = ({ requests }: Design): readonly WrittenStep[] =>
     .flatMap(withNested)
 
 /** Whether it changes a database. In a transaction, such a step waits for the commit. */
-const IS_WRITE: { readonly [verb in Verb]: boolean } = {
+const IS_WRITE: { readonly [verb in StepVerb]: boolean } = {
   read: false,
   write: true,
   save: true,

@@ -1,6 +1,6 @@
 // What a run shows about its machines.
 import { hasNoPrimary, type Machine, type Part, replicationOf, takeoverNeedsMajority } from '../reading/plan.ts'
-import type { Recording } from './recorder.ts'
+import type { DesignRecording } from './recorder.ts'
 import type { DesignRun } from './run-scenario.ts'
 import type { RequestTrace, StatusChange } from './spans.ts'
 
@@ -10,7 +10,11 @@ export interface Period {
 }
 
 /** The latest crash or freeze that kept a machine out at any time in a period. */
-export const outageOf = (run: Recording, machine: Machine, { fromUs, toUs }: Period): StatusChange | undefined => {
+export const outageOf = (
+  run: DesignRecording,
+  machine: Machine,
+  { fromUs, toUs }: Period,
+): StatusChange | undefined => {
   if (run.statusChanges.length === 0) return undefined
   const changes = run.statusChanges.filter(change => change.machine === machine)
   return changes.findLast(
@@ -18,24 +22,25 @@ export const outageOf = (run: Recording, machine: Machine, { fromUs, toUs }: Per
   )
 }
 
-export const wasOut = (run: Recording, machine: Machine, period: Period): boolean =>
+export const wasOut = (run: DesignRecording, machine: Machine, period: Period): boolean =>
   outageOf(run, machine, period) !== undefined
 
-export const wasOutAt = (run: Recording, machine: Machine, atUs: number): boolean =>
+export const wasOutAt = (run: DesignRecording, machine: Machine, atUs: number): boolean =>
   wasOut(run, machine, { fromUs: atUs, toUs: atUs })
 
 /** Whether a machine crashed on taking a job of this request. A poison job does that, but so can an aimed fault. */
-export const hasCrashedConsumer = (run: Recording, trace: RequestTrace): boolean =>
+export const hasCrashedConsumer = (run: DesignRecording, trace: RequestTrace): boolean =>
   run.statusChanges.some(({ job }) => job === trace)
 
 /** It takes a second crash to show that the job is to blame. */
-export const isPoisonJob = (run: Recording, trace: RequestTrace): boolean =>
+export const isPoisonJob = (run: DesignRecording, trace: RequestTrace): boolean =>
   run.statusChanges.filter(({ job }) => job === trace).length > 1
 
-export const isPoisonCrash = (run: Recording, { job }: StatusChange): boolean => job !== null && isPoisonJob(run, job)
+export const isPoisonCrash = (run: DesignRecording, { job }: StatusChange): boolean =>
+  job !== null && isPoisonJob(run, job)
 
 /** Whether a database that needs a majority had too few machines for one at any time in a period. */
-export const lackedMajority = (run: Recording, part: Part, { fromUs, toUs }: Period): boolean => {
+export const lackedMajority = (run: DesignRecording, part: Part, { fromUs, toUs }: Period): boolean => {
   const needsOne = replicationOf(part) === 'majority' || replicationOf(part) === 'leaderless'
   if (!needsOne && !takeoverNeedsMajority(part)) return false
   const changesUs = run.statusChanges.map(({ atUs }) => atUs).filter(atUs => atUs > fromUs && atUs <= toUs)
@@ -46,7 +51,7 @@ export const lackedMajority = (run: Recording, part: Part, { fromUs, toUs }: Per
 }
 
 /** The machine that had last become a database's primary by then, even if it is down. */
-export const primaryAt = ({ takeovers }: Recording, part: Part, atUs: number): Machine =>
+export const primaryAt = ({ takeovers }: DesignRecording, part: Part, atUs: number): Machine =>
   takeovers.findLast(note => note.machine.part === part && note.atUs <= atUs)?.machine ?? (part.machines[0] as Machine)
 
 /** A primary's copy is the one that counts. Without a primary, any machine's does. */
@@ -58,5 +63,5 @@ export const authoritativeMachines = (run: DesignRun, part: Part): readonly Mach
 }
 
 /** In the order in which they were sent. */
-export const tracesOf = ({ traces }: Recording, request: string): readonly RequestTrace[] =>
+export const tracesOf = ({ traces }: DesignRecording, request: string): readonly RequestTrace[] =>
   [...traces.values()].filter(trace => trace.request.name === request)

@@ -6,8 +6,8 @@ import type { MessageRecord, TraceEffect, TraceEvent } from '../../engine/kernel
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { callIdOf, handoverIn } from '../../engine/protocols/services/app-state.ts'
 import { contentOf, type TracedMessage } from '../compiling/traced-protocol.ts'
-import type { Machine, Plan, Request } from '../reading/plan.ts'
-import type { Note, RequestTrace, Span, Stamp, StatusChange } from './spans.ts'
+import type { DesignPlan, Machine, Request } from '../reading/plan.ts'
+import type { RequestTrace, Span, SpanNote, Stamp, StatusChange } from './spans.ts'
 
 type Effect<Type extends TraceEffect['type']> = Extract<TraceEffect, { type: Type }>
 type Sending = Extract<TracedMessage, { t: 'call' | 'deliver' }>
@@ -20,14 +20,14 @@ export interface PeerMessage {
   readonly to: Machine
 }
 
-export interface Recording {
+export interface DesignRecording {
   readonly traces: ReadonlyMap<RequestId, RequestTrace>
   /** In the order in which they were sent. */
   readonly spansTo: ReadonlyMap<Machine, readonly Span[]>
   /** The crashes, pauses and recoveries after the start. */
   readonly statusChanges: readonly StatusChange[]
   /** Each time that a machine became a primary. */
-  readonly takeovers: readonly Note[]
+  readonly takeovers: readonly SpanNote[]
   /** Only of databases whose capacity counts them. */
   readonly peerMessages: readonly PeerMessage[]
   /** Those that met a cut link, heartbeats included. */
@@ -38,11 +38,11 @@ export interface Recording {
 
 const ACKNOWLEDGED = { outcome: 'ok', output: null } as const
 
-export class Recorder implements Recording {
+export class Recorder implements DesignRecording {
   readonly traces = new Map<RequestId, RequestTrace>()
   readonly spansTo = new Map<Machine, Span[]>()
   readonly statusChanges: StatusChange[] = []
-  readonly takeovers: Note[] = []
+  readonly takeovers: SpanNote[] = []
   readonly peerMessages: PeerMessage[] = []
   readonly cutPeerMessages: PeerMessage[] = []
   readonly interventions: TraceEvent[] = []
@@ -52,7 +52,7 @@ export class Recorder implements Recording {
   lastTrafficUs = 0
   /** When work last came closer to its end. Delivering a job again does not, unless its deliveries are limited. */
   lastProgressUs = 0
-  readonly #plan: Plan
+  readonly #plan: DesignPlan
   readonly #requestOf: (request: ClientRequest) => Request | undefined
   /** By cache and key. */
   readonly #fills = new Map<string, Span>()
@@ -62,7 +62,7 @@ export class Recorder implements Recording {
   #handledBefore: Span | null = null
   #lastEventUs = 0
 
-  constructor(plan: Plan, requestOf = ({ key }: ClientRequest): Request | undefined => plan.requests.get(key)) {
+  constructor(plan: DesignPlan, requestOf = ({ key }: ClientRequest): Request | undefined => plan.requests.get(key)) {
     this.#plan = plan
     this.#requestOf = requestOf
     for (const machine of plan.machines.values()) this.spansTo.set(machine, [])
@@ -273,7 +273,7 @@ export class Recorder implements Recording {
   }
 
   /** The span that a note is about, if it is about one. */
-  #subjectOf(event: TraceEvent, { spans }: RequestTrace, { machine, text, data }: Note): Span | undefined {
+  #subjectOf(event: TraceEvent, { spans }: RequestTrace, { machine, text, data }: SpanNote): Span | undefined {
     if (data.call !== undefined) return this.#servedAs(spans, machine, data.call)
     if (text === NOTE_TEXTS.noAck || text === NOTE_TEXTS.deadLetter) {
       const timer = event.cause.type === 'timer' ? event.cause.timer : ''
@@ -295,7 +295,7 @@ export class Recorder implements Recording {
     const machine = this.#plan.machines.get(node)
     if (machine === undefined || text === NOTE_TEXTS.beginsStep) return
     const data = fieldsOf(written)
-    const note: Note = { atUs: event.atUs, index: event.index, machine, text, data }
+    const note: SpanNote = { atUs: event.atUs, index: event.index, machine, text, data }
     if (text === NOTE_TEXTS.becomesLeader || text === NOTE_TEXTS.becomesPrimary) this.#takeOver(note)
     const trace = data.op === undefined ? this.#handled?.trace : this.traces.get(data.op as RequestId)
     if (trace === undefined) return
@@ -312,12 +312,12 @@ export class Recorder implements Recording {
   }
 
   /** A deposed primary that restarts claims its old epoch until it hears better, which is no takeover. */
-  #takeOver(note: Note): void {
+  #takeOver(note: SpanNote): void {
     const latest = this.takeovers.findLast(({ machine }) => machine.part === note.machine.part)
     if (!(Number(note.data.epoch) <= Number(latest?.data.epoch))) this.takeovers.push(note)
   }
 
-  #attach(span: Span, note: Note): void {
+  #attach(span: Span, note: SpanNote): void {
     const key = `${note.machine.id} ${note.data.key}`
     span.notes.push(note)
     switch (note.text) {

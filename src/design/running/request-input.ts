@@ -1,6 +1,6 @@
 import type { Json } from '../../engine/kernel/json.ts'
 import type { Request } from '../reading/plan.ts'
-import type { Recording } from './recorder.ts'
+import type { DesignRecording } from './recorder.ts'
 import { callsFor, idsInCall, isConfirmed, type RequestTrace } from './spans.ts'
 
 const savesOf = ({ allSteps }: Request, name: string) =>
@@ -13,7 +13,7 @@ const recordIdOf = (trace: RequestTrace, name: string): string | undefined => {
 }
 
 /** A request that reads a record which it does not save itself asks for the newest that was confirmed by `byUs`. */
-export const inputOf = ({ traces }: Recording, request: Request, value: number | null, byUs: number): Json => {
+export const inputOf = ({ traces }: DesignRecording, request: Request, value: number | null, byUs: number): Json => {
   const wanted = request.allSteps.filter(({ record, name }) => record && savesOf(request, name).length === 0)
   if (wanted.length === 0) return value
   const confirmed = [...traces.values()]

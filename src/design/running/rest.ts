@@ -8,7 +8,15 @@ import type { SimSpec } from '../../engine/sim/spec.ts'
 import type { World } from '../../engine/sim/world.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { SLOWDOWN } from '../faults/day-cues.ts'
-import { type App, failsOver, isReplicated, type Plan, partOf, partsOfKind, patienceMsOf } from '../reading/plan.ts'
+import {
+  type App,
+  type DesignPlan,
+  failsOver,
+  isReplicated,
+  partOf,
+  partsOfKind,
+  patienceMsOf,
+} from '../reading/plan.ts'
 import { longestWorkMsOf } from '../reading/step-times.ts'
 
 /** They fire for ever, and do nothing for a request while the system is at rest. */
@@ -33,7 +41,7 @@ export interface Pace {
   isSkipped(timer: string): boolean
 }
 
-export const paceOf = (plan: Plan): Pace => {
+export const paceOf = (plan: DesignPlan): Pace => {
   const farthestMs = Math.max(0, ...Object.values(plan.design.distances ?? {}))
   const databases = partsOfKind(plan, 'database').filter(isReplicated)
   const catchUpsMs = databases.map(part => (failsOver(part) ? HEARTBEATS_TO_CATCH_UP * heartbeatMsOf(part) : GOSSIP_MS))
@@ -71,13 +79,13 @@ export const hasWorkInProgress = ({ queue, nodes }: World): boolean =>
   }) ||
   Object.values(nodes).some(({ inbox }) => inbox.some(item => item.type === 'message' && item.envelope.record.info.op))
 
-export const hasQueuedJobs = (plan: Plan, spec: SimSpec, world: World): boolean =>
+export const hasQueuedJobs = (plan: DesignPlan, spec: SimSpec, world: World): boolean =>
   partsOfKind(plan, 'queue')
     .flatMap(({ machines }) => machines.flatMap(({ id }) => nodeView(spec, world, id).facts))
     .some(({ label, amount = 0 }) => (label === FACT_LABELS.queue || label === 'unacked') && amount > 0)
 
 /** The relay polls for these, so they are sent only if its polls are not skipped. */
-export const hasOutboxRows = (plan: Plan, spec: SimSpec, world: World): boolean =>
+export const hasOutboxRows = (plan: DesignPlan, spec: SimSpec, world: World): boolean =>
   partsOfKind(plan, 'relay')
     .flatMap(({ database }) => partOf(plan, database).machines)
     .some(({ id }) => {
@@ -86,7 +94,7 @@ export const hasOutboxRows = (plan: Plan, spec: SimSpec, world: World): boolean 
     })
 
 /** Whether each database that has a primary has exactly one. */
-export const havePrimaries = (plan: Plan, spec: SimSpec, world: World): boolean =>
+export const havePrimaries = (plan: DesignPlan, spec: SimSpec, world: World): boolean =>
   partsOfKind(plan, 'database')
     .filter(failsOver)
     .every(part => {

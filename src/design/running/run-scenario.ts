@@ -20,9 +20,9 @@ import type { World } from '../../engine/sim/world.ts'
 import { openingMsOf, specOf } from '../compiling/compile-plan.ts'
 import { cuesOfDay } from '../faults/day-cues.ts'
 import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
-import type { Act, Cue, Scenario } from '../faults/scenario.ts'
-import { isReadOnly, type Plan, requestOf } from '../reading/plan.ts'
-import { Recorder, type Recording } from './recorder.ts'
+import type { Cue, Scenario, ScenarioAct } from '../faults/scenario.ts'
+import { type DesignPlan, isReadOnly, requestOf } from '../reading/plan.ts'
+import { type DesignRecording, Recorder } from './recorder.ts'
 import { inputOf } from './request-input.ts'
 import {
   hasOutboxRows,
@@ -39,8 +39,8 @@ import { isHealthy, RECOVERY_WINDOW_US, Traffic } from './traffic.ts'
 /** `stalled` leaves work that would never finish. `cut-short` has used up its events, and may have been either. */
 export type Ending = 'at-rest' | 'stalled' | 'cut-short'
 
-export interface DesignRun extends Recording {
-  readonly plan: Plan
+export interface DesignRun extends DesignRecording {
+  readonly plan: DesignPlan
   readonly scenario: Scenario
   readonly ending: Ending
   readonly endUs: number
@@ -67,7 +67,7 @@ class Driver {
   world: World
   readonly recorder: Recorder
   readonly traffic: Traffic
-  readonly #plan: Plan
+  readonly #plan: DesignPlan
   readonly #pace: Pace
   /** The soonest first. */
   readonly #timed: { readonly atUs: number; readonly cue: Cue; readonly isRepeat: boolean }[] = []
@@ -84,7 +84,7 @@ class Driver {
   /** If this is set, every event is added to it. */
   events: TraceEvent[] | undefined
 
-  constructor(plan: Plan, { day, seed, cues, longFault }: Scenario) {
+  constructor(plan: DesignPlan, { day, seed, cues, longFault }: Scenario) {
     this.#plan = plan
     this.#pace = paceOf(plan)
     this.#steadyUs = longFault ? this.#pace.skipAfterUs + msToUs(longFault.settlesMs) : Infinity
@@ -143,7 +143,7 @@ class Driver {
     for (const cue of follows) this.#arm(cue, isRepeat)
   }
 
-  #actionOf(act: Act): SimAction {
+  #actionOf(act: ScenarioAct): SimAction {
     if (act.act !== 'send') return act
     this.recorder.isCounting = act.counted
     // Each write has a higher number than those before it.
@@ -159,7 +159,7 @@ class Driver {
   }
 
   /** An act that no longer applies, such as a crash of a machine that is down, does nothing. */
-  #perform(act: Act): void {
+  #perform(act: ScenarioAct): void {
     const event = applyAction(this.spec, this.world, this.#actionOf(act))
     if (!('refusalReason' in event)) this.#observe(event)
   }
@@ -225,7 +225,7 @@ class Driver {
 
 const preludes = new WeakMap<SimSpec, Prelude>()
 
-function* preludeOf(plan: Plan, { day, seed }: Scenario): Sliced<Prelude> {
+function* preludeOf(plan: DesignPlan, { day, seed }: Scenario): Sliced<Prelude> {
   const driver = new Driver(plan, { day: { ...day, faults: [] }, seed, cues: [] })
   const events: TraceEvent[] = []
   driver.events = events
@@ -237,7 +237,7 @@ function* preludeOf(plan: Plan, { day, seed }: Scenario): Sliced<Prelude> {
   return prelude
 }
 
-export function* runScenario(plan: Plan, scenario: Scenario): Sliced<DesignRun> {
+export function* runScenario(plan: DesignPlan, scenario: Scenario): Sliced<DesignRun> {
   const driver = new Driver(plan, scenario)
   const { derived, perS } = scenario.day
   if (derived !== undefined && perS === undefined)

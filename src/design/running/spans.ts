@@ -24,7 +24,7 @@ export interface Stamp {
   readonly index: number
 }
 
-export interface Note extends Stamp {
+export interface SpanNote extends Stamp {
   readonly machine: Machine
   readonly text: string
   readonly data: JsonObject
@@ -62,7 +62,7 @@ export interface Span {
   /** For a read from a cache: the query whose answer it got or waited for, which may be another request's. */
   source: Span | null
   /** What the callee noted while it served this call. */
-  readonly notes: Note[]
+  readonly notes: SpanNote[]
 }
 
 export interface RequestTrace {
@@ -77,7 +77,7 @@ export interface RequestTrace {
   /** In the order in which they were sent. */
   readonly spans: Span[]
   /** Those of all its spans, and those of replicas. */
-  readonly notes: Note[]
+  readonly notes: SpanNote[]
   /** What the machines of a database sent each other for it. */
   readonly copies: (Stamp & { readonly from: Machine; readonly to: Machine; readonly isLost: boolean })[]
 }
@@ -128,10 +128,10 @@ export const isFollowUp = (span: Span): boolean => {
 export const endUsOf = ({ returned, timedOut }: Span): number =>
   Math.min(returned?.atUs ?? Infinity, timedOut?.atUs ?? Infinity)
 
-export const noteOf = ({ notes }: Pick<Span, 'notes'>, text: string): Note | undefined =>
+export const noteOf = ({ notes }: Pick<Span, 'notes'>, text: string): SpanNote | undefined =>
   notes.find(note => note.text === text)
 
-export const notesOf = ({ notes }: Pick<Span, 'notes'>, text: string): readonly Note[] =>
+export const notesOf = ({ notes }: Pick<Span, 'notes'>, text: string): readonly SpanNote[] =>
   notes.filter(note => note.text === text)
 
 /** Whether an OK reached an app server while the step still counted, even if that was after a timeout. */
@@ -176,23 +176,23 @@ export const nameInKey = (key: Json | undefined): string => String(key).split(' 
 export const idInKey = (key: Json | undefined): string | undefined => String(key).split(' ')[1]
 
 /** Each time that a machine stored what a request wrote in one step. */
-export const copiesOf = (trace: RequestTrace, { name, target }: Pick<Step, 'name' | 'target'>): readonly Note[] =>
+export const copiesOf = (trace: RequestTrace, { name, target }: Pick<Step, 'name' | 'target'>): readonly SpanNote[] =>
   trace.notes.filter(
     ({ text, machine, data }) => text === NOTE_TEXTS.applied && machine.part === target && nameInKey(data.key) === name,
   )
 
 /** The work that one `enqueue` left for one app. If the request was repeated, several messages stand for it. */
-export interface Job {
+export interface EnqueuedJob {
   readonly step: Step
   readonly consumer: string
   readonly queued: Stamp
   readonly deliveries: readonly Span[]
   /** A worker first got to the end of its steps. */
   readonly done: Stamp | null
-  readonly deadLetter: Note | undefined
+  readonly deadLetter: SpanNote | undefined
 }
 
-export const jobsOf = ({ spans }: RequestTrace): readonly Job[] => {
+export const jobsOf = ({ spans }: RequestTrace): readonly EnqueuedJob[] => {
   const accepted = spans.filter(span => span.to.part.kind === 'queue' && answerOf(span) === 'ok')
   return [...groupBy(accepted, ({ step }) => step as Step)].flatMap(([step, [first]]) =>
     (step.at.kind === 'queue' ? step.at.consumers : []).map(consumer => {
@@ -206,20 +206,20 @@ export const jobsOf = ({ spans }: RequestTrace): readonly Job[] => {
   )
 }
 
-export interface Refusal extends Stamp {
+export interface RefusedCall extends Stamp {
   readonly kind: 'declined' | 'sold-out'
   readonly part: Part
   readonly step: Step
 }
 
 /** What ended a request or one of its jobs early, by declining a call or having no item left. */
-export const refusalsOf = (trace: RequestTrace): readonly Refusal[] => {
-  const declines = trace.spans.flatMap((span): Refusal | [] =>
+export const refusalsOf = (trace: RequestTrace): readonly RefusedCall[] => {
+  const declines = trace.spans.flatMap((span): RefusedCall | [] =>
     span.to.part.kind === 'provider' && span.answer !== null && answerOf(span) === 'declined'
       ? { ...span.answer.sent, kind: 'declined', part: span.to.part, step: span.step as Step }
       : [],
   )
-  const sellOuts = trace.request.allSteps.flatMap((step): Refusal | [] => {
+  const sellOuts = trace.request.allSteps.flatMap((step): RefusedCall | [] => {
     if (step.action !== 'take') return []
     const sight = notesOf(trace, NOTE_TEXTS.seesList).findLast(({ data }) => data.name === step.name)
     const askers = carrierOf(step) === step ? [step] : (carrierOf(step).parent?.steps ?? [])

@@ -5,9 +5,9 @@ import { msToUs } from '../../engine/kernel/time.ts'
 import { startWorkloads } from '../../engine/lab/run/workloads.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
-import type { Act } from '../faults/scenario.ts'
+import type { ScenarioAct } from '../faults/scenario.ts'
 import type { Day } from '../reading/demands.ts'
-import { idsOf, type Plan } from '../reading/plan.ts'
+import { type DesignPlan, idsOf } from '../reading/plan.ts'
 import { MIN_PER_S } from '../reading/scale-load.ts'
 import type { RequestTrace } from './spans.ts'
 
@@ -21,11 +21,11 @@ export const isHealthy = (traces: Iterable<RequestTrace>, toUs: number): boolean
   return recent.filter(({ op }) => op.outcome !== 'ok').length <= MAX_UNSERVED_SHARE * recent.length
 }
 
-export const ratesOf = (plan: Plan, { perS = {} }: Pick<Day, 'perS'>): { readonly [request: string]: number } =>
+export const ratesOf = (plan: DesignPlan, { perS = {} }: Pick<Day, 'perS'>): { readonly [request: string]: number } =>
   Object.fromEntries([...plan.requests.values()].map(({ name, perS: usual }) => [name, lookup(perS, name) ?? usual]))
 
 interface Source {
-  readonly send: Extract<Act, { act: 'send' }>
+  readonly send: Extract<ScenarioAct, { act: 'send' }>
   readonly intervalUs: number
   nextUs: number
 }
@@ -38,7 +38,7 @@ export class Traffic {
   readonly #sources: readonly Source[]
   #next: Source | undefined
 
-  constructor(plan: Plan, day: Day, seed: number) {
+  constructor(plan: DesignPlan, day: Day, seed: number) {
     const startUs = msToUs(openingMsOf(plan))
     const { fromMs = 0, toMs = 0 } = day.derived?.gap ?? {}
     this.endUs = startUs + msToUs(day.lastsMs)
@@ -76,7 +76,7 @@ export class Traffic {
     return this.#next !== undefined && this.#next.nextUs <= this.endUs ? this.#next.nextUs : Infinity
   }
 
-  take(): Act {
+  take(): ScenarioAct {
     const source = this.#next as Source
     const counted = source.nextUs <= this.#countedUntilUs
     const [fromUs, toUs] = this.#gapUs

@@ -11,7 +11,7 @@ import { describeMiss, failedPartsOf, type Reason, reasonsForLoss, reasonsForWro
 import type { Verdict } from './verdict.ts'
 
 /** How a setting fares in one scenario of a `hold` puzzle. */
-export interface DayResult {
+export interface PuzzleDayResult {
   readonly isPassed: boolean
   /** A day stops as soon as it is lost. These steps hold at that moment, and would still hold at its end. */
   readonly met: readonly GoalPart[]
@@ -22,7 +22,7 @@ export interface DayResult {
   readonly cause: string
 }
 
-export function* tryDay(lab: Lab, scenario: PuzzleScenario, settings: KnobSettings): Sliced<DayResult> {
+export function* tryDay(lab: Lab, scenario: PuzzleScenario, settings: KnobSettings): Sliced<PuzzleDayResult> {
   const { goal, name } = scenario
   const inputs = runDefinitionForScenario(scenario, settings)
   const attempt = yield* attemptGoalInSlices(lab, goal, inputs)
@@ -41,17 +41,17 @@ export function* tryDay(lab: Lab, scenario: PuzzleScenario, settings: KnobSettin
   return { isPassed: false, met: holding.filter(({ when }) => conditionHolds(when, last)), failed, reasons, cause }
 }
 
-export const tryDays = (lab: Lab, { scenarios }: Puzzle, settings: KnobSettings): Sliced<readonly DayResult[]> =>
+export const tryDays = (lab: Lab, { scenarios }: Puzzle, settings: KnobSettings): Sliced<readonly PuzzleDayResult[]> =>
   mapInSlices(scenarios, scenario => tryDay(lab, scenario, settings))
 
-export const failedIndexesOf = (days: readonly DayResult[]): readonly number[] =>
+export const failedIndexesOf = (days: readonly PuzzleDayResult[]): readonly number[] =>
   days.flatMap(({ isPassed }, index) => (isPassed ? [] : index))
 
 /** What the page says once the day at `shownIndex` has been played. */
 export const verdictOnDays = (
   lab: Lab,
   settings: KnobSettings,
-  days: readonly DayResult[],
+  days: readonly PuzzleDayResult[],
   shownIndex: number,
 ): Verdict => {
   const failed = failedIndexesOf(days)

@@ -1,5 +1,5 @@
 import type { Lab } from '../lab/definition/lab.ts'
-import type { ConditionalText, Explanation, Goal, GoalPart, WrongAttempt } from '../lab/definition/tasks.ts'
+import type { ConditionalText, FailureExplanation, Goal, GoalPart, WrongAttempt } from '../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import { formatCommand } from '../lab/language/command-text.ts'
 import { conditionHolds } from '../lab/run/condition-holds.ts'
@@ -19,7 +19,7 @@ export interface Reason {
   readonly advises: boolean
 }
 
-export const verbatim = ({ because, advises = false }: Explanation): Reason => ({
+export const verbatim = ({ because, advises = false }: FailureExplanation): Reason => ({
   template: because,
   text: because,
   advises,

@@ -1,4 +1,4 @@
-import { type Choice, choiceKeyOf } from '../run/faults/nemesis-driver.ts'
+import { choiceKeyOf, type NemesisChoice } from '../run/faults/nemesis-driver.ts'
 
 /**
  * Runs come in generations of this size, and each learns from all earlier generations but the last. That gap lets
@@ -22,13 +22,13 @@ type Odds = Readonly<Record<string, number>>
  */
 export class Coverage {
   /** By run index. */
-  readonly choicesByRun = new Map<number, readonly Choice[]>()
+  readonly choicesByRun = new Map<number, readonly NemesisChoice[]>()
   readonly #reached = new Set<string>()
   readonly #scores = new Map<string, { tries: number; discoveries: number }>()
   #learntRunCount = 0
   #odds: Odds = {}
 
-  add(runIndex: number, choices: readonly Choice[]): void {
+  add(runIndex: number, choices: readonly NemesisChoice[]): void {
     if (runIndex < MAX_RUNS_TO_LEARN_FROM && choices.length > 0) this.choicesByRun.set(runIndex, choices)
   }
 
@@ -48,7 +48,7 @@ export class Coverage {
     return this.#odds
   }
 
-  #learn(choices: readonly Choice[]): void {
+  #learn(choices: readonly NemesisChoice[]): void {
     const isNew = choices.map(([state]) => this.#reached.size < this.#reached.add(state).size)
     let credit = 0
     for (const [index, choice] of [...choices.entries()].reverse()) {

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { type Coverage, prerequisiteRunCountOf } from '../judge/coverage.ts'
 import type { JudgeWorkers } from '../judge/judge.ts'
-import type { Choice } from '../run/faults/nemesis-driver.ts'
+import type { NemesisChoice } from '../run/faults/nemesis-driver.ts'
 import type { JudgeJob } from './job.ts'
 
 /** A result has no details of a failure, so the judge repeats a failing run itself. */
@@ -9,13 +9,13 @@ interface JudgeWorkerResult {
   readonly runIndex: number
   /** Null if the run failed. */
   readonly costInEvents: number | null
-  readonly choices: readonly Choice[]
+  readonly choices: readonly NemesisChoice[]
 }
 
 export interface JudgeWorkerTask {
   readonly runIndex: number
   /** The choices in the runs that this one depends on, by run index, unless an earlier task has brought them. */
-  readonly earlierChoices: readonly (readonly [number, readonly Choice[]])[]
+  readonly earlierChoices: readonly (readonly [number, readonly NemesisChoice[]])[]
 }
 
 export type JudgeWorkerMessage = 'ready' | JudgeWorkerResult

@@ -1,20 +1,20 @@
 import { assertNever } from '../../engine/kernel/assert-never.ts'
-import type { Change } from './changes.ts'
+import type { LoggedChange } from './changes.ts'
 import type { HardIncident } from './hard-incident.ts'
 import { deadLetterCommandOf, PURGE_COMMAND } from './operated-queue.ts'
 import { otherCopyOf } from './scrape.ts'
 import { APPS, nodeOf, SPARE_APPS } from './ticket-shop.ts'
 
 /** The same are on offer in every hard incident. `start` is for the app servers that are down. */
-export type Action =
-  | { readonly kind: 'roll-back'; readonly change: Change }
+export type OperatorAction =
+  | { readonly kind: 'roll-back'; readonly change: LoggedChange }
   | { readonly kind: 'restart'; readonly part: string }
   | { readonly kind: 'dead-letter'; readonly job: number }
   | { readonly kind: 'start' | 'add-machines' | 'shed-load' | 'fail-over' | 'pause' | 'resume' | 'purge' | 'wait' }
 
 export interface TakenAction {
   readonly atMs: number
-  readonly action: Action
+  readonly action: OperatorAction
 }
 
 export const SHEDDING_MS = 8000
@@ -34,14 +34,14 @@ const LABELS = {
   wait: 'Wait and watch',
 }
 
-export const describeAction = (action: Action): string => {
+export const describeAction = (action: OperatorAction): string => {
   if (action.kind === 'roll-back') return `Roll back ${action.change.undoLabel.replace('The', 'the')}`
   if (action.kind === 'restart') return `Restart ${action.part === 'app' ? 'the app servers' : action.part}`
   return action.kind === 'dead-letter' ? `Dead-letter job ${action.job}` : LABELS[action.kind]
 }
 
 /** Journals store these, so none can change. */
-export const idOfAction = (action: Action): string => {
+export const idOfAction = (action: OperatorAction): string => {
   if (action.kind === 'roll-back') return `roll-back ${action.change.kind}`
   if (action.kind === 'restart') return `restart ${action.part}`
   return action.kind === 'dead-letter' ? `dead-letter ${action.job}` : action.kind
@@ -57,7 +57,7 @@ export const restartablePartsOf = ({ needed, idle }: HardIncident): readonly str
   ...[needed, idle].sort(),
 ]
 
-export const isRolledBack = (taken: readonly TakenAction[], change: Change): boolean =>
+export const isRolledBack = (taken: readonly TakenAction[], change: LoggedChange): boolean =>
   taken.some(({ action }) => action.kind === 'roll-back' && action.change.kind === change.kind)
 
 export const isConsumerPaused = (taken: readonly TakenAction[]): boolean =>
@@ -66,7 +66,7 @@ export const isConsumerPaused = (taken: readonly TakenAction[]): boolean =>
 export const appsInService = (taken: readonly TakenAction[]): readonly string[] =>
   taken.some(({ action }) => action.kind === 'add-machines') ? [...APPS, ...SPARE_APPS] : APPS
 
-export const bootsApps = (action: Action): boolean =>
+export const bootsApps = (action: OperatorAction): boolean =>
   action.kind === 'start' || (action.kind === 'restart' && action.part === 'app')
 
 interface Machines {
@@ -75,7 +75,7 @@ interface Machines {
   readonly primary: string
 }
 
-export const scriptOfAction = (action: Action, ms: number, { apps, downApps, primary }: Machines): string => {
+export const scriptOfAction = (action: OperatorAction, ms: number, { apps, downApps, primary }: Machines): string => {
   switch (action.kind) {
     case 'roll-back':
       return action.change.undoScript?.(ms) ?? ''

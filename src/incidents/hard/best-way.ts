@@ -10,7 +10,7 @@
 import type { Sliced } from '../../engine/kernel/sliced.ts'
 import { INCIDENT_ROUND_MS } from '../round.ts'
 import { LUCKY_HARM_RATIO } from '../share-text.ts'
-import { type Action, appsInService, isRolledBack } from './actions.ts'
+import { appsInService, isRolledBack, type OperatorAction } from './actions.ts'
 import { COURIER_RECOVERS_MS, rebuildOf } from './hard-incident.ts'
 import { harmByKindOf, harmOf, hasHarmStopped } from './harm.ts'
 import { isShopWhole, possibleActionsOf, repairsOf } from './repairs.ts'
@@ -18,16 +18,16 @@ import { type HardSimulation, primaryOf, takeAction, withoutMonitoring } from '.
 import { followAdvice } from './way-out.ts'
 
 /** False for an action after which customers fare exactly as after waiting. */
-const reachesCustomers = ({ incident: { idle } }: HardSimulation, action: Action): boolean => {
+const reachesCustomers = ({ incident: { idle } }: HardSimulation, action: OperatorAction): boolean => {
   if (action.kind === 'restart') return action.part !== idle
   if (action.kind !== 'roll-back') return true
   const { isCulprit, undoScript, kind } = action.change
   return isCulprit || (undoScript !== undefined && kind !== 'export' && kind !== 'clean-up')
 }
 
-const REPAIRS: readonly Action['kind'][] = ['start', 'resume', 'dead-letter', 'purge', 'wait']
+const REPAIRS: readonly OperatorAction['kind'][] = ['start', 'resume', 'dead-letter', 'purge', 'wait']
 
-const actionsToTry = (simulation: HardSimulation): readonly Action[] => {
+const actionsToTry = (simulation: HardSimulation): readonly OperatorAction[] => {
   const actions = possibleActionsOf(simulation).filter(action => reachesCustomers(simulation, action))
   return hasHarmStopped(simulation) ? actions.filter(({ kind }) => REPAIRS.includes(kind)) : actions
 }

@@ -15,7 +15,7 @@ const KINDS = [
 type ChangeKind = (typeof KINDS)[number]
 
 /** What a colleague has written down and done. A harmful change reads exactly like a harmless one of its kind. */
-export interface Change {
+export interface LoggedChange {
   readonly kind: ChangeKind
   readonly atMs: number
   readonly description: string
@@ -58,11 +58,11 @@ interface Circumstances {
   readonly version: number
 }
 
-type Deed = Omit<Change, 'kind' | 'atMs' | 'isCulprit'>
+type Deed = Omit<LoggedChange, 'kind' | 'atMs' | 'isCulprit'>
 
 const cutSites = (forMs: number) => (ms: number) => `cut(db1|db2)@${ms} heal(db1|db2)@${ms + forMs}`
 
-const bulkRead = (description: string, undoLabel: string, load: NonNullable<Change['load']>): Deed => ({
+const bulkRead = (description: string, undoLabel: string, load: NonNullable<LoggedChange['load']>): Deed => ({
   description,
   undoLabel,
   load,
@@ -165,11 +165,11 @@ export const drawChanges = (
   cause: ChangeRoles,
   scene: IncidentScene,
   faultMs: number,
-): readonly Change[] => {
+): readonly LoggedChange[] => {
   const names = random.shuffle(COLLEAGUES)
   const failing = cause.culprit === 'release' ? scene.rollout.machines : APPS
   return drawKinds(random, cause)
-    .map((kind, index): Change => {
+    .map((kind, index): LoggedChange => {
       const isCulprit = kind === cause.culprit
       const apps = isCulprit ? failing : drawApps(random, cause.isToldByPlace ? failing : [])
       const tenths = cause.lookalikes.includes(kind) ? random.choose([-4, -3, -2, -1, 2]) : random.between(-12, 14)

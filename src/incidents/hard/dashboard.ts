@@ -2,12 +2,12 @@ import { formatCount } from '../../engine/kernel/plural.ts'
 import type { PartKind, SystemMachine, SystemShape, SystemWire } from '../../engine/lab/panels/shapes/system.ts'
 import type { TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
 import { requestChartOf } from '../figures.ts'
-import { type Action, appsInService } from './actions.ts'
+import { appsInService, type OperatorAction } from './actions.ts'
 import { SCRAPE_MS } from './scrape.ts'
 import type { HardSimulation } from './simulation.ts'
 import { OPENING_MS, REQUEST_KINDS, type RequestKind } from './ticket-shop.ts'
 
-const markOf = (action: Action): string =>
+const markOf = (action: OperatorAction): string =>
   action.kind === 'restart' ? `restart ${action.part}` : action.kind.replace('-', ' ')
 
 /**

@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { SeededRandom } from '../../engine/sim/seeded-random.ts'
 import { DECOYS, HARD_CAUSES, type HardCause, type HardSuspect } from './causes.ts'
-import { type Change, drawChanges, type IncidentScene, type Rollout } from './changes.ts'
+import { drawChanges, type IncidentScene, type LoggedChange, type Rollout } from './changes.ts'
 import { type Coincidence, drawCoincidence } from './coincidences.ts'
 import { APPS, SMALL_SERVICES, TIGHT_CAPACITY_PER_S } from './ticket-shop.ts'
 
@@ -17,7 +17,7 @@ export interface HardIncident extends IncidentScene {
   readonly isDisguised: boolean
   /** An app server's supervisor gives up at this exit. A start by hand begins the count again. */
   readonly maxExits: number
-  readonly changes: readonly Change[]
+  readonly changes: readonly LoggedChange[]
   readonly coincidence: Coincidence
   /** Shuffled. */
   readonly candidateCauses: readonly HardSuspect[]

@@ -9,7 +9,7 @@ export const LATE_TICKET_MS = 30_000
 /** A customer who has paid for nothing is worse off than one who has to try again. The figure is a rough choice. */
 export const HARM_OF_A_LOSS = 10
 
-export interface Harm {
+export interface IncidentHarm {
   readonly badRequests: number
   /** Those in the dead-letter queue count too. */
   readonly lateTickets: number
@@ -27,7 +27,7 @@ const countLostOrders = (simulation: HardSimulation): number => {
     .length
 }
 
-export const harmByKindOf = memoizeWeakly((simulation: HardSimulation): Harm => {
+export const harmByKindOf = memoizeWeakly((simulation: HardSimulation): IncidentHarm => {
   const { ledger, nowMs } = simulation
   const tickets = [...ledger.jobs.values()].filter(({ isTicket }) => isTicket)
   const lost = tickets.filter(({ state, sentMs }) => state === 'purged' && sentMs === null)

@@ -17,7 +17,7 @@ export interface ShopRequest {
   readonly isConfirmed: boolean
 }
 
-export interface Job {
+export interface LedgerJob {
   readonly op: RequestId
   /** Otherwise it is a reminder, which no customer misses. */
   readonly isTicket: boolean
@@ -27,7 +27,7 @@ export interface Job {
   readonly state: 'queued' | 'done' | 'dead letter' | 'purged' | 'expired'
 }
 
-const JOB_STATES_BY_NOTE = new Map<string, Job['state']>([
+const JOB_STATES_BY_NOTE = new Map<string, LedgerJob['state']>([
   [NOTE_TEXTS.acked, 'done'],
   [NOTE_TEXTS.deadLetter, 'dead letter'],
   [PURGED, 'purged'],
@@ -40,7 +40,7 @@ export const numberOf = (op: string): number => parseRequestId(op)?.ordinal ?? 0
 export class Ledger {
   readonly requests: ShopRequest[]
   /** Oldest first. */
-  readonly jobs: Map<RequestId, Job>
+  readonly jobs: Map<RequestId, LedgerJob>
   readonly charged: Set<RequestId>
   badCount: number
   #reminder: RequestId | null

@@ -1,5 +1,5 @@
 import type { Decision, Round } from '../../design/briefs/brief-schema.ts'
-import type { Day, Fault } from '../../design/reading/demands.ts'
+import type { Day, DayFault } from '../../design/reading/demands.ts'
 import type { Json } from '../../engine/kernel/json.ts'
 import type { HardCauseId } from './causes.ts'
 import { DECISIONS } from './prevention-decisions.ts'
@@ -19,7 +19,7 @@ export interface PreventionPlan
   readonly served: number
 }
 
-const dayOf = (title: string, about: string, seconds: number, ...faults: readonly Fault[]): Day => ({
+const dayOf = (title: string, about: string, seconds: number, ...faults: readonly DayFault[]): Day => ({
   title,
   about,
   lastsMs: 1000 * seconds,

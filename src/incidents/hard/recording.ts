@@ -1,5 +1,5 @@
 import { type Machine, partOf, requestOf } from '../../design/reading/plan.ts'
-import { Recorder, type Recording } from '../../design/running/recorder.ts'
+import { type DesignRecording, Recorder } from '../../design/running/recorder.ts'
 import type { Span } from '../../design/running/spans.ts'
 import { nodeId } from '../../engine/kernel/ids.ts'
 import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
@@ -16,7 +16,7 @@ const closeIfGivenUp = (span: Span): void => {
 }
 
 /** The spans of the run so far, from which its logs, metrics and traces are built. */
-export const recordingOf = memoizeWeakly(({ incident, events }: HardSimulation): Recording => {
+export const recordingOf = memoizeWeakly(({ incident, events }: HardSimulation): DesignRecording => {
   const plan = ticketShopPlanOf(incident, isReplicaFar(incident))
   // Scripts and exports are no part of the design, but their reads count in the metrics.
   const phone = partOf(plan, CUSTOMERS).machines[0] as Machine

@@ -6,7 +6,7 @@ import { formatCount } from '../../engine/kernel/plural.ts'
 import { formatSeconds } from '../../engine/kernel/time.ts'
 import { RunView } from '../../engine/lab/run/run-view.ts'
 import { METRICS_WINDOW_MS } from '../round.ts'
-import { type Action, appsInService, isConsumerPaused, isRolledBack, restartablePartsOf } from './actions.ts'
+import { appsInService, isConsumerPaused, isRolledBack, type OperatorAction, restartablePartsOf } from './actions.ts'
 import { hasHarmStopped } from './harm.ts'
 import { numberOf } from './ledger.ts'
 import { lagOf, otherCopyOf } from './scrape.ts'
@@ -85,7 +85,7 @@ export const describeRepair = (repair: Repair): string => {
 }
 
 /** Why the action would do nothing now; null if it can be taken. */
-export const refusalOf = (simulation: HardSimulation, action: Action): string | null => {
+export const refusalOf = (simulation: HardSimulation, action: OperatorAction): string | null => {
   const { taken } = simulation
   switch (action.kind) {
     case 'roll-back':
@@ -104,9 +104,9 @@ export const refusalOf = (simulation: HardSimulation, action: Action): string | 
 const MAX_JOBS_ON_OFFER = 4
 
 /** Everything in the menus, including what would be refused. */
-export const actionsOnOffer = (simulation: HardSimulation): readonly Action[] => [
-  ...simulation.incident.changes.map((change): Action => ({ kind: 'roll-back', change })),
-  ...restartablePartsOf(simulation.incident).map((part): Action => ({ kind: 'restart', part })),
+export const actionsOnOffer = (simulation: HardSimulation): readonly OperatorAction[] => [
+  ...simulation.incident.changes.map((change): OperatorAction => ({ kind: 'roll-back', change })),
+  ...restartablePartsOf(simulation.incident).map((part): OperatorAction => ({ kind: 'restart', part })),
   { kind: 'start' },
   { kind: 'add-machines' },
   { kind: 'shed-load' },
@@ -115,9 +115,9 @@ export const actionsOnOffer = (simulation: HardSimulation): readonly Action[] =>
   { kind: 'wait' },
   ...queuedJobsOf(simulation)
     .slice(0, MAX_JOBS_ON_OFFER)
-    .map(({ job }): Action => ({ kind: 'dead-letter', job })),
+    .map(({ job }): OperatorAction => ({ kind: 'dead-letter', job })),
   { kind: 'purge' },
 ]
 
-export const possibleActionsOf = (simulation: HardSimulation): readonly Action[] =>
+export const possibleActionsOf = (simulation: HardSimulation): readonly OperatorAction[] =>
   actionsOnOffer(simulation).filter(action => refusalOf(simulation, action) === null)

@@ -2,7 +2,7 @@ import { runToCompletion } from '../../engine/kernel/sliced.ts'
 import { formatSeconds } from '../../engine/kernel/time.ts'
 import { explainWrongCause } from '../debrief.ts'
 import { incidentCommandLine } from '../incident.ts'
-import { type Action, describeAction } from './actions.ts'
+import { describeAction, type OperatorAction } from './actions.ts'
 import { searchBestWay } from './best-way.ts'
 import {
   describeAftermath,
@@ -23,14 +23,14 @@ const bullets = (texts: readonly string[]): string => texts.map(text => `- ${tex
 const numbered = (texts: readonly string[]): string => texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
 
 /** Without the restarts that nobody would think of, and the jobs that are only on their way. */
-const firstActionsOf = (atAlert: HardSimulation): readonly Action[] =>
+const firstActionsOf = (atAlert: HardSimulation): readonly OperatorAction[] =>
   possibleActionsOf(atAlert).filter(action => {
     if (action.kind === 'restart') return ['app', 'cache', atAlert.incident.needed].includes(action.part)
     if (action.kind !== 'dead-letter') return true
     return queuedJobsOf(atAlert).some(({ job, deliveries }) => job === action.job && deliveries > 1)
   })
 
-const describeOutcome = (atAlert: HardSimulation, action: Action): string => {
+const describeOutcome = (atAlert: HardSimulation, action: OperatorAction): string => {
   const after = runToCompletion(takeAction(atAlert, action))
   const losses = describeLosses(atAlert, after)
   const outcome = !hasHarmStopped(after)

@@ -7,7 +7,7 @@ import { copyRun } from '../../engine/lab/run/run-state.ts'
 import { RunView } from '../../engine/lab/run/run-view.ts'
 import { protocolsByName } from '../../engine/protocols/registry.ts'
 import { advanceUntil, createIncidentRun, INCIDENT_ROUND_MS, scheduleScript } from '../round.ts'
-import { type Action, appsInService, scriptOfAction } from './actions.ts'
+import { appsInService, type OperatorAction, scriptOfAction } from './actions.ts'
 import { ALERT_MS, COURIER_RECOVERS_MS, type HardIncident, isReplicaFar, rebuildOf } from './hard-incident.ts'
 import { Ledger, type ShopRequest } from './ledger.ts'
 import { operatedQueue } from './operated-queue.ts'
@@ -125,7 +125,11 @@ export const downAppsOf = ({ taken, scrapes }: HardSimulation): readonly string[
   appsInService(taken).filter(app => !scrapes.at(-1)?.has(app))
 
 /** Simulates the round that follows. It is cut short once more than `maxBad` requests have gone wrong in all. */
-export const takeAction = (simulation: HardSimulation, action: Action, maxBad = Infinity): Sliced<HardSimulation> => {
+export const takeAction = (
+  simulation: HardSimulation,
+  action: OperatorAction,
+  maxBad = Infinity,
+): Sliced<HardSimulation> => {
   const { nowMs } = simulation
   const taken = [...simulation.taken, { atMs: nowMs, action }]
   const machines = { apps: appsInService(taken), downApps: downAppsOf(simulation), primary: primaryOf(simulation) }

@@ -1,7 +1,7 @@
 import { appStepsOf } from '../../design/compiling/app-steps.ts'
 import { distantLinksOf, LOCAL_LATENCY_MS } from '../../design/compiling/compile-plan.ts'
 import { setupOf } from '../../design/compiling/machine-setup.ts'
-import { type Machine, type Plan, partOf, requestOf } from '../../design/reading/plan.ts'
+import { type DesignPlan, type Machine, partOf, requestOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import type { Design } from '../../design/reading/schema.ts'
 import type { Json } from '../../engine/kernel/json.ts'
@@ -122,7 +122,7 @@ const paces = (provider: string, timesMs: { readonly [pace: string]: number }) =
 })
 
 /** The shop with its spare servers. */
-export const ticketShopPlanOf = (settings: ShopSettings, isReplicaFar: boolean): Plan => {
+export const ticketShopPlanOf = (settings: ShopSettings, isReplicaFar: boolean): DesignPlan => {
   const shop = ticketShopOf(settings)
   return planOf({
     ...shop,
@@ -132,7 +132,7 @@ export const ticketShopPlanOf = (settings: ShopSettings, isReplicaFar: boolean):
 }
 
 /** Each concert has a page of its own, with its own entry in the cache. */
-const shopStepsOf = (plan: Plan): readonly object[] => {
+const shopStepsOf = (plan: DesignPlan): readonly object[] => {
   const steps = appStepsOf(plan, partOf(plan, 'app').machines[0] as Machine, {})
   const pageSteps = CONCERTS.flatMap(request =>
     steps
@@ -146,7 +146,7 @@ const shopStepsOf = (plan: Plan): readonly object[] => {
   return [...steps.filter(({ request }) => request !== 'page'), ...pageSteps, ...reminderSteps]
 }
 
-const workloadOf = (plan: Plan, request: string, kind: string, keys: readonly string[]): object => ({
+const workloadOf = (plan: DesignPlan, request: string, kind: string, keys: readonly string[]): object => ({
   clients: [CUSTOMERS],
   ratePerS: requestOf(plan, request).perS,
   every: 'even',

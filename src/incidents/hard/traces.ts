@@ -19,7 +19,7 @@ import type { HardSimulation } from './simulation.ts'
 import { REQUEST_KINDS, SLOW_REQUEST_MS } from './ticket-shop.ts'
 
 /** A call as its caller saw it. Attempts that follow one another without an answer form one call. */
-export interface TracedCall {
+export interface ShopCall {
   readonly from: string
   readonly to: string
   readonly depth: number
@@ -29,21 +29,21 @@ export interface TracedCall {
   end: 'answered' | 'refused' | 'no answer'
 }
 
-export interface Trace {
+export interface ShopTrace {
   readonly kind: ShopRequest['kind'] | 'job'
   readonly number: number
   /** `page failed`, `a good order` */
   readonly verdict: string
   readonly fromUs: number
   readonly toUs: number
-  readonly calls: readonly TracedCall[]
+  readonly calls: readonly ShopCall[]
 }
 
 /** A caller knows the name of the service, and not which of its machines answers. Only lb and the queue choose one. */
 const nameOf = ({ id, part }: Span['to']): string => (part.kind === 'app' ? id : part.name)
 
 /** `untilUs` is when the trace was collected. */
-const callOf = (span: Span, untilUs: number): TracedCall => {
+const callOf = (span: Span, untilUs: number): ShopCall => {
   const returnedUs = span.returned?.atUs ?? Infinity
   const isRefused = answerOf(span) === 'failed' && !wasRedirected(span)
   return {
@@ -61,8 +61,8 @@ const callOf = (span: Span, untilUs: number): TracedCall => {
 const COLLECTED_AFTER_US = 10_000
 
 /** Without the job that an order leaves in the queue, which the customer does not wait for. */
-const callsOfRequest = (simulation: HardSimulation, spans: readonly Span[], untilUs: number): readonly TracedCall[] => {
-  const calls: TracedCall[] = []
+const callsOfRequest = (simulation: HardSimulation, spans: readonly Span[], untilUs: number): readonly ShopCall[] => {
+  const calls: ShopCall[] = []
   for (const span of spans) {
     const call = callOf(span, untilUs)
     if (span.parent === null || isInJob(span) || call.fromUs > untilUs || !hasCallerLived(simulation, span, call.toUs))
@@ -75,7 +75,7 @@ const callsOfRequest = (simulation: HardSimulation, spans: readonly Span[], unti
 }
 
 /** Each delivery is a call. A call that the job makes is reported only once it has ended. */
-const jobTraceOf = ({ op, spans }: RequestTrace, nowUs: number): Trace | [] => {
+const jobTraceOf = ({ op, spans }: RequestTrace, nowUs: number): ShopTrace | [] => {
   const calls = spans
     .filter(span => isInJob(span) && (span.kind === 'delivery' || span.returned !== null))
     .map(span => callOf(span, nowUs))
@@ -89,9 +89,9 @@ const jobTraceOf = ({ op, spans }: RequestTrace, nowUs: number): Trace | [] => {
 const SAMPLES_OF_EACH_KIND = 2
 
 /** Bad requests first, then the jobs that have been handed out most often, then one of each kind that went well. */
-export const sampledTracesOf = memoizeWeakly((simulation: HardSimulation): readonly Trace[] => {
+export const sampledTracesOf = memoizeWeakly((simulation: HardSimulation): readonly ShopTrace[] => {
   const { traces } = recordingOf(simulation)
-  const traceOf = ({ kind, op, symptoms, sentMs, atMs }: ShopRequest): Trace => ({
+  const traceOf = ({ kind, op, symptoms, sentMs, atMs }: ShopRequest): ShopTrace => ({
     kind,
     number: numberOf(op),
     verdict: symptoms[0] ?? `a good ${kind}`,
@@ -108,7 +108,7 @@ export const sampledTracesOf = memoizeWeakly((simulation: HardSimulation): reado
       .slice(0, SAMPLES_OF_EACH_KIND)
   })
   const good = byKind.flatMap(requests => requests.find(each => each.symptoms.length === 0 && each.isConfirmed) ?? [])
-  const jobsIn = (state: string): readonly Trace[] =>
+  const jobsIn = (state: string): readonly ShopTrace[] =>
     [...simulation.ledger.jobs.values()]
       .filter(job => job.state === state)
       .flatMap(({ op }) => jobTraceOf(traces.get(op) as RequestTrace, 1000 * simulation.nowMs))
@@ -120,7 +120,7 @@ export const sampledTracesOf = memoizeWeakly((simulation: HardSimulation): reado
 })
 
 /** A job is drawn on the shop's clock, so that it can be compared with the logs, and a request from its start. */
-const rowOf = ({ from, to, depth, fromUs, toUs, attempts, end }: TracedCall, trace: Trace): SpanRow => {
+const rowOf = ({ from, to, depth, fromUs, toUs, attempts, end }: ShopCall, trace: ShopTrace): SpanRow => {
   const isJob = trace.kind === 'job'
   const zeroUs = isJob ? 0 : trace.fromUs
   const took = formatAxisDurationUs(Math.max(1000, 1000 * Math.round((toUs - fromUs) / 1000)))
@@ -138,7 +138,7 @@ const MAX_CALLS = 13
 export const tracePage = (simulation: HardSimulation, page: number): MonitoringPage => {
   const samples = sampledTracesOf(simulation)
   const index = wrapIndex(page, samples.length)
-  const trace = samples[index] as Trace
+  const trace = samples[index] as ShopTrace
   const { kind, number, verdict, fromUs, toUs, calls } = trace
   const rows = calls.slice(0, MAX_CALLS).map(call => rowOf(call, trace))
   const bars = rows.flatMap(row => row.bars)

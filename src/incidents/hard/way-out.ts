@@ -1,5 +1,5 @@
 import type { Sliced } from '../../engine/kernel/sliced.ts'
-import { type Action, isConsumerPaused, isRolledBack } from './actions.ts'
+import { isConsumerPaused, isRolledBack, type OperatorAction } from './actions.ts'
 import { isCourierStuck, isReplicaFar } from './hard-incident.ts'
 import { hasHarmStopped } from './harm.ts'
 import { numberOf } from './ledger.ts'
@@ -8,11 +8,11 @@ import { type HardSimulation, primaryOf, takeAction } from './simulation.ts'
 import { APPS } from './ticket-shop.ts'
 
 /** Undefined unless the job is in the queue, and among those on offer. */
-const removalOf = (simulation: HardSimulation, op: string | null): Action | undefined =>
+const removalOf = (simulation: HardSimulation, op: string | null): OperatorAction | undefined =>
   actionsOnOffer(simulation).find(action => action.kind === 'dead-letter' && action.job === numberOf(op ?? ''))
 
 /** What somebody who knows the cause does next, also after actions that have made things worse. */
-export const adviceFor = (simulation: HardSimulation): Action => {
+export const adviceFor = (simulation: HardSimulation): OperatorAction => {
   const { incident, taken, scrapes, nowMs, poison } = simulation
   const { cause, changes, needed } = incident
   const repairs = repairsOf(simulation).map(({ kind }) => kind)

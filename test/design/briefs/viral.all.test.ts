@@ -13,7 +13,7 @@ import { latencyOf } from '../../../src/design/compiling/compile-plan.ts'
 import { EMPTY_DAY } from '../../../src/design/faults/aimed-scenario.ts'
 import { after, send } from '../../../src/design/faults/scenario.ts'
 import { breachesOf } from '../../../src/design/judging/audit.ts'
-import type { Plan } from '../../../src/design/reading/plan.ts'
+import type { DesignPlan } from '../../../src/design/reading/plan.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
@@ -169,7 +169,7 @@ it('every sampled design runs, and each failure has a story and a mechanism', ()
 })
 
 /** Edits and pages at random moments, while the database's answers and copies are delayed at random. */
-const randomRace = (seed: number, plan: Plan) => {
+const randomRace = (seed: number, plan: DesignPlan) => {
   const draw = (index: number, max: number) => Math.round(max * sampleUniform(seed, 2, 0, index))
   const requests = Array.from({ length: 9 }, (_, index) =>
     index < 2

@@ -1,7 +1,7 @@
 // What a reader would miss in a story, or find that cannot be. These rules read the sentences, as the reader does.
 import type { DiagnosedHarm } from '../../../src/design/explaining/diagnosis.ts'
 import type { Mechanism } from '../../../src/design/explaining/mechanisms.ts'
-import type { Story } from '../../../src/design/explaining/story.ts'
+import type { RequestStory } from '../../../src/design/explaining/story.ts'
 
 const DOWN = /crashes|freezes|go down|is down|refuses the connection/
 const CUT = /cannot reach|is cut|partition|loses touch|behind|does not reach/
@@ -59,7 +59,7 @@ const SHOWN: { [mechanism in Mechanism]?: RegExp[] } = {
   'write-in-queue': [/puts? .* into|a job for/],
 }
 
-export const flawsOf = (run, harm: DiagnosedHarm, { moments, ending }: Story): string[] => {
+export const flawsOf = (run, harm: DiagnosedHarm, { moments, ending }: RequestStory): string[] => {
   const lines = moments.map(({ text }) => text)
   const text = lines.join('\n')
   const count = (pattern: RegExp) => lines.filter(line => pattern.test(line)).length

@@ -13,7 +13,7 @@ type LessonReport = ClassReport['lessons'][number]
 type Result = LessonReport['pages'][number]['questions'][number]
 
 /** A question, a goal or an exercise, and how the group did at it. */
-export interface Difficulty {
+export interface GroupDifficulty {
   readonly kind: 'question' | 'goal' | 'exercise'
   readonly place: string
   /** How many people failed at it, of how many. */
@@ -43,12 +43,12 @@ const placeOfFormerQuestion = ({ from, id }: ClassReport['formerQuestions'][numb
   return `${whereQuestionIsTaught(courseOfQuizIn(course).index, ref).title}, as it was then`
 }
 
-const describeMisses = (questions: readonly Pick<Difficulty, 'failed' | 'of'>[]): string => {
+const describeMisses = (questions: readonly Pick<GroupDifficulty, 'failed' | 'of'>[]): string => {
   const tallies = joinWithAnd(questions.map(({ failed, of }) => `${failed} of ${of}`))
   return questions.length === 1 ? `Missed by ${tallies}.` : `${questions.length} questions, missed by ${tallies}.`
 }
 
-const difficultyOfQuestion = (place: string, result: Result): Difficulty => {
+const difficultyOfQuestion = (place: string, result: Result): GroupDifficulty => {
   const { question, rightAnswer, first, second, settled, favouriteMistake: wrong } = result
   const tally = { failed: settled.of - settled.right, of: settled.of }
   const kept = second.of > 0 ? ` and kept by ${wrong?.kept}` : ''
@@ -85,9 +85,9 @@ const placedResultsOf = (
 }
 
 /** Puzzles are left to their own section. */
-const difficultiesOfGoals = ({ lessons, people }: ClassReport, course: ChosenCourse): readonly Difficulty[] =>
+const difficultiesOfGoals = ({ lessons, people }: ClassReport, course: ChosenCourse): readonly GroupDifficulty[] =>
   lessons.flatMap(({ id, pages }) =>
-    pages.flatMap((page): Difficulty | [] => {
+    pages.flatMap((page): GroupDifficulty | [] => {
       const lesson = course.lesson(id)
       const { stopped, skippedGoal, neededTips } = page
       const summary = formatHeadcounts({
@@ -107,7 +107,7 @@ const difficultyOfExercise = ({
   notPassed,
   noAttempt,
   rules,
-}: ClassReport['exercises'][number]): Difficulty => ({
+}: ClassReport['exercises'][number]): GroupDifficulty => ({
   kind: 'exercise',
   place: `The exercise "${title}"`,
   failed: notPassed.count,
@@ -123,7 +123,7 @@ const difficultyOfExercise = ({
 const MAX_MILD_TO_REPEAT = 5
 
 /** Questions from one place are repeated together. */
-const joinedByPlace = (difficulties: readonly Difficulty[]): readonly Difficulty[] =>
+const joinedByPlace = (difficulties: readonly GroupDifficulty[]): readonly GroupDifficulty[] =>
   [...groupBy(difficulties, ({ kind, place }) => `${kind} ${place}`).values()].flatMap(same =>
     same[0].kind === 'question'
       ? { ...same[0], summary: describeMisses(same), details: same.flatMap(({ details }) => details) }
@@ -135,8 +135,8 @@ export const difficultiesOf = (
   report: ClassReport,
   course: ChosenCourse,
 ): {
-  readonly toRepeat: readonly Difficulty[]
-  readonly others: readonly Difficulty[]
+  readonly toRepeat: readonly GroupDifficulty[]
+  readonly others: readonly GroupDifficulty[]
   /** How many questions were answered without a single mistake. They are in neither list. */
   readonly easyQuestionCount: number
 } => {

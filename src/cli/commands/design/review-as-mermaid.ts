@@ -1,5 +1,5 @@
 import type { ProseBlock } from '../../../course/lesson/prose.ts'
-import type { Part, Plan, Wire } from '../../../design/reading/plan.ts'
+import type { DesignPlan, Part, Wire } from '../../../design/reading/plan.ts'
 import { groupBy } from '../../../engine/kernel/group-by.ts'
 import { escapeMermaid } from '../../../tui/screens/share/diagrams.ts'
 
@@ -28,7 +28,7 @@ const kindOf = (part: Part): string => {
 }
 
 /** The nodes are numbered, because a part may be named like a keyword, such as `end`. */
-export const diagramOf = ({ parts, wires }: Plan): ProseBlock => {
+export const diagramOf = ({ parts, wires }: DesignPlan): ProseBlock => {
   const all = [...parts.values()]
   const undrawn = new Set(all)
   // A node gets its label where it first appears.

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { findRemedies, type Remedy } from '../../../design/briefs/own-design/find-remedies.ts'
-import { describeHarm, type Finding, findingsOf, titleOf } from '../../../design/briefs/own-design/findings.ts'
+import { type DesignFinding, describeHarm, findingsOf, titleOf } from '../../../design/briefs/own-design/findings.ts'
 import type { OwnDesign } from '../../../design/briefs/own-design/own-design.ts'
 import { readOwnDesign } from '../../../design/briefs/own-design/read-own-design.ts'
 import {
@@ -149,7 +149,7 @@ const runDays = async (
 const runRemedies = async (
   own: OwnDesign,
   days: readonly ReviewedDay[],
-  findings: readonly Finding[],
+  findings: readonly DesignFinding[],
   { stderr }: CommandContext,
 ): Promise<readonly Remedy[]> => {
   const showStatus = createStatusLine(stderr)

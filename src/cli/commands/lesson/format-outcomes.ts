@@ -2,7 +2,7 @@ import type { FixedSentence } from '../../../course/play/fixed-sentences.ts'
 import { groupBy } from '../../../engine/kernel/group-by.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { WAIT } from '../../../engine/player/game.ts'
-import { type Outcome, PROBLEM_DESCRIPTIONS } from '../../../engine/player/outcomes/outcome.ts'
+import { type PageOutcome, PROBLEM_DESCRIPTIONS } from '../../../engine/player/outcomes/outcome.ts'
 import type { OutcomeReport } from '../../../engine/player/outcomes/report.ts'
 import type { Standing } from '../../../engine/player/verdict.ts'
 
@@ -22,7 +22,7 @@ export const describeCoverage = ({ groups, coverage }: OutcomeReport): string =>
   ].join(' ')
 }
 
-const describeOutcome = ({ keys, settings, steps }: Outcome): string => {
+const describeOutcome = ({ keys, settings, steps }: PageOutcome): string => {
   const details = [
     Object.entries(settings)
       .map(([name, value]) => `${name}=${value}`)
@@ -33,7 +33,7 @@ const describeOutcome = ({ keys, settings, steps }: Outcome): string => {
 }
 
 /** A sentence has to be true of the whole group, so this lists all its settings, or the moves that differ most. */
-const examplesOf = (group: readonly Outcome[], hasMoves: boolean): readonly Outcome[] => {
+const examplesOf = (group: readonly PageOutcome[], hasMoves: boolean): readonly PageOutcome[] => {
   if (!hasMoves) return group
   const distinct = [...groupBy(group, ({ keys }) => `${[...new Set(keys.filter(key => key !== WAIT))]}`).values()]
   const stride = Math.ceil(distinct.length / MAX_EXAMPLES)
@@ -52,7 +52,7 @@ export const formatScreen = (rows: readonly string[]): readonly string[] =>
   rows.filter(row => row.trim() !== '').map(row => `  |${row}`)
 
 export const formatGroup = (
-  group: readonly [Outcome, ...Outcome[]],
+  group: readonly [PageOutcome, ...PageOutcome[]],
   rows: readonly string[],
   hasMoves: boolean,
 ): readonly string[] => [

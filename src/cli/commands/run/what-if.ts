@@ -26,7 +26,7 @@ import { quoted, UsageError } from '../../usage-error.ts'
 import type { WhatIfReport } from './format-what-if.ts'
 import { readTypedChanges } from './typed-change.ts'
 
-export interface Story {
+export interface StoryToChange {
   readonly page: OpenedPage | null
   /** A code may name a page that the course no longer has. */
   readonly pageId: string | null
@@ -60,7 +60,7 @@ const pageOfCode = (course: Course, lab: Lab, pageId: string): OpenedPage | null
 }
 
 /** The story of the code, which has its page for the question and the switches. */
-const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string | null): Story => {
+const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string | null): StoryToChange => {
   const page = pageId === null ? null : pageOfCode(course, run.lab, pageId)
   const own = { ...baselineOfLab(run.lab, run), ...(run.atUs != null && { setupEndUs: run.atUs }) }
   if (page === null) return { page, pageId, baseline: { ...own, pageIds: pageId === null ? [] : [pageId] } }
@@ -94,7 +94,7 @@ export const resolveStory = (
   run: ResolvedRunArguments,
   pageName: string | undefined,
   hasSeed: boolean,
-): Story => {
+): StoryToChange => {
   if (pageName === undefined) return storyOfCode(course, run, run.whatIf?.page ?? null)
   const page = openPage(course, run.lab.id, pageName)
   const expected = expectedBaselineOf(page)
@@ -123,7 +123,7 @@ const describeOffer = (before: Replay): string => {
 
 /** `stored` comes from a run code. Throws UsageError, with what the story offers, if a change cannot be made. */
 export const answerWhatIf = (
-  { page, pageId, baseline }: Story,
+  { page, pageId, baseline }: StoryToChange,
   stored: readonly string[],
   typed: readonly string[] = [],
 ): WhatIfReport & { readonly warnings: readonly string[] } => {

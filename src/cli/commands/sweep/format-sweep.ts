@@ -3,7 +3,12 @@ import { formatCount } from '../../../engine/kernel/plural.ts'
 import type { LatencyProfileName } from '../../../engine/lab/staleness/latency-profiles.ts'
 import type { StalenessReport } from '../../../engine/lab/staleness/trials.ts'
 import type { LatencyPercentiles, ViolationProportion } from '../../../engine/lab/sweep/lab-runs.ts'
-import { describePromise, outcomesOf, type Standing, type SweepCounts } from '../../../engine/lab/sweep/outcomes.ts'
+import {
+  describePromise,
+  outcomesOf,
+  type PromiseStanding,
+  type SweepCounts,
+} from '../../../engine/lab/sweep/outcomes.ts'
 import { guaranteeNames } from '../../../engine/protocols/guarantees.ts'
 import { barText } from '../../../tui/stage/shapes/gauge-bar.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/terminal/glyphs.ts'
@@ -75,7 +80,7 @@ const findingLines = (report: LabSweepReport, unicode: boolean): readonly string
     ]),
     ['right', 'left', 'left', 'left', 'right', 'left'],
   )
-  const section = (standing: Standing, heading: string): readonly string[] => {
+  const section = (standing: PromiseStanding, heading: string): readonly string[] => {
     const rows = table.filter((_, index) => outcomes[index]?.standing === standing)
     if (rows.length === 0 && standing === 'not promised') return []
     return [heading, ...(rows.length > 0 ? rows : ['  none']), '']

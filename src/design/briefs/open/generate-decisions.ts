@@ -8,22 +8,22 @@ import type { Design, PartDefinition } from '../../reading/schema.ts'
 import { designErrorsOf, errorIf, nameErrors, throwFirst } from '../../reading/validate-design.ts'
 import { allWrittenSteps } from '../../reading/written-steps.ts'
 import type { Brief, Decision } from '../brief-schema.ts'
-import type { Offer } from './offer-schema.ts'
+import type { BriefOffer } from './offer-schema.ts'
 import { partOptionsOf } from './part-options.ts'
 import { addedPartsOf, stepOptionsOf } from './step-options.ts'
 import {
+  type BoardRow,
+  type BoardSubject,
+  type ChangeableRow,
   decisionIdOf,
-  type Option,
-  type Refusal,
+  type RefusedRow,
   ROW_LABELS,
-  type Row,
   type RowKind,
-  type Subject,
   stepIdOf,
   stepLabelOf,
 } from './subject.ts'
 
-const validate = (design: Design, offer: Offer): void => {
+const validate = (design: Design, offer: BriefOffer): void => {
   throwFirst(designErrorsOf(design).map(({ path, message }) => new LabError(['design', ...path], message)))
   const steps = allWrittenSteps(design)
   const [stepIds, parts] = [steps.map(stepIdOf), Object.keys(design.parts)]
@@ -62,18 +62,18 @@ const withDefaultsStated = (design: Design): Design =>
       .map(({ path, timeoutMs, retries }) => ({ step: path, set: { timeoutMs, retries } })),
   )
 
-interface Entry extends Omit<Subject, 'rows'> {
-  readonly options: { readonly [kind in RowKind]?: Option | Refusal }
+interface Entry extends Omit<BoardSubject, 'rows'> {
+  readonly options: { readonly [kind in RowKind]?: ChangeableRow | RefusedRow }
   readonly onlyWith?: string
 }
 
-const optionsOf = ({ options }: Entry) => Object.entries(options) as [RowKind, Option | Refusal][]
+const optionsOf = ({ options }: Entry) => Object.entries(options) as [RowKind, ChangeableRow | RefusedRow][]
 
-const subjectOf = (entry: Entry): Subject => ({
+const subjectOf = (entry: Entry): BoardSubject => ({
   id: entry.id,
   label: entry.label,
   sort: entry.sort,
-  rows: optionsOf(entry).map(([kind, option]): Row => {
+  rows: optionsOf(entry).map(([kind, option]): BoardRow => {
     if ('whyNot' in option) return { kind, ...option }
     const { values, priceTag } = option
     return { kind, valueIds: values.map(({ id }) => id), ...(priceTag && { priceTag }) }
@@ -95,7 +95,10 @@ const decisionsOf = (entry: Entry): readonly Decision[] =>
   })
 
 /** Throws LabError. */
-export const generateDecisions = (written: Design, offer: Offer): Pick<Brief, 'design' | 'decisions' | 'subjects'> => {
+export const generateDecisions = (
+  written: Design,
+  offer: BriefOffer,
+): Pick<Brief, 'design' | 'decisions' | 'subjects'> => {
   validate(written, offer)
   const design = withDefaultsStated(written)
   const steps = allWrittenSteps(design)

@@ -38,4 +38,4 @@ export const offerSchema = z.strictObject({
 })
 
 /** The values and prices of the changes that every step and every part of an open brief offers. */
-export type Offer = DeepReadonly<z.infer<typeof offerSchema>>
+export type BriefOffer = DeepReadonly<z.infer<typeof offerSchema>>

@@ -4,7 +4,7 @@
 import { fieldsOf } from '../../../engine/kernel/fields-of.ts'
 import { LabError } from '../../../engine/lab/definition/lab-error.ts'
 import { capitalise } from '../../../engine/lab/story/sentence.ts'
-import { applyChanges, type Change } from '../../changing/apply-changes.ts'
+import { applyChanges, type DesignChange } from '../../changing/apply-changes.ts'
 import type { Design } from '../../reading/schema.ts'
 import { designErrorsOf } from '../../reading/validate-design.ts'
 import { allWrittenSteps, CALL_OPTIONS, type WrittenStep } from '../../reading/written-steps.ts'
@@ -15,7 +15,7 @@ import { type RowKind, stepIdOf } from './subject.ts'
 export interface ChosenChange {
   readonly id: string
   readonly row: NonNullable<Decision['row']>
-  readonly changes: readonly Change[]
+  readonly changes: readonly DesignChange[]
 }
 
 export interface OpenDesign {
@@ -24,7 +24,7 @@ export interface OpenDesign {
   readonly idle: ReadonlyMap<string, string>
 }
 
-const changesOf = (chosen: readonly ChosenChange[]): readonly Change[] => chosen.flatMap(({ changes }) => changes)
+const changesOf = (chosen: readonly ChosenChange[]): readonly DesignChange[] => chosen.flatMap(({ changes }) => changes)
 
 /**
  * A step's settings have to be there before a transaction takes them over, and a part's come after the change that

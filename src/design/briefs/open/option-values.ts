@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../engine/kernel/time.ts'
-import type { Change } from '../../changing/apply-changes.ts'
-import type { OfferedValue, Option } from './subject.ts'
+import type { DesignChange } from '../../changing/apply-changes.ts'
+import type { ChangeableRow, OfferedValue } from './subject.ts'
 
-type Values = Pick<Option, 'values' | 'start' | 'priceTag'>
+type Values = Pick<ChangeableRow, 'values' | 'start' | 'priceTag'>
 
-export const priceTagOf = (price: number, format = (amount: string) => amount): Pick<Option, 'priceTag'> =>
+export const priceTagOf = (price: number, format = (amount: string) => amount): Pick<ChangeableRow, 'priceTag'> =>
   price > 0 ? { priceTag: format(`$${price}`) } : {}
 
 export const asCount = (count: number): Pick<OfferedValue, 'id'> => ({ id: `${count}` })
@@ -26,7 +26,7 @@ export const amounts = (
 
 export const yesOrNo = (
   start: boolean,
-  changesFor: (isOn: boolean) => readonly Change[],
+  changesFor: (isOn: boolean) => readonly DesignChange[],
   yes: Partial<OfferedValue>,
   no: Partial<OfferedValue> = {},
 ): Values => ({

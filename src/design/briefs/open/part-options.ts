@@ -1,24 +1,24 @@
 // The changes that a part offers: machines, workers and replication, and then those of its kind.
-import type { Change, Settings } from '../../changing/apply-changes.ts'
+import type { DesignChange, Settings } from '../../changing/apply-changes.ts'
 import type { App, Cache, Clients, Database, Part, Queue } from '../../reading/plan.ts'
 import type { PartDefinition } from '../../reading/schema.ts'
-import type { Offer } from './offer-schema.ts'
+import type { BriefOffer } from './offer-schema.ts'
 import { amounts, asCount, asDuration, priceTagOf, yesOrNo } from './option-values.ts'
-import type { Option, PART_ROWS, Refusal } from './subject.ts'
+import type { ChangeableRow, PART_ROWS, RefusedRow } from './subject.ts'
 
-type Options = { readonly [kind in keyof typeof PART_ROWS]?: Option | Refusal }
+type Options = { readonly [kind in keyof typeof PART_ROWS]?: ChangeableRow | RefusedRow }
 
-const set = ({ name }: Part, settings: Settings): readonly Change[] => [{ part: name, set: settings }]
+const set = ({ name }: Part, settings: Settings): readonly DesignChange[] => [{ part: name, set: settings }]
 
 const refuseAll = (whyNot: string): Options => ({ machines: { whyNot }, workers: { whyNot }, replication: { whyNot } })
 
-const machinesOf = (part: App | Database, offer: Offer, about: string): Option => ({
+const machinesOf = (part: App | Database, offer: BriefOffer, about: string): ChangeableRow => ({
   about,
   ...amounts(offer.machines, part.machines.length, count => ({ ...asCount(count), changes: set(part, { count }) })),
   ...priceTagOf(part.price, amount => `${amount} each`),
 })
 
-const appOptions = (part: App, offer: Offer): Options => ({
+const appOptions = (part: App, offer: BriefOffer): Options => ({
   machines: machinesOf(
     part,
     offer,
@@ -57,7 +57,7 @@ const REPLICATIONS = [
   },
 ] as const
 
-const databaseOptions = (part: Database, definition: PartDefinition, offer: Offer): Options => {
+const databaseOptions = (part: Database, definition: PartDefinition, offer: BriefOffer): Options => {
   const {
     replication = 'asynchronous',
     reads = 'latest',
@@ -97,7 +97,7 @@ const databaseOptions = (part: Database, definition: PartDefinition, offer: Offe
   }
 }
 
-const clientOptions = (part: Clients, offer: Offer): Options => ({
+const clientOptions = (part: Clients, offer: BriefOffer): Options => ({
   ...refuseAll("These are the customers' own devices. You can change only how they call you."),
   retries: {
     about: 'How often a client sends its request again after an error or a timeout.',
@@ -120,7 +120,7 @@ const clientOptions = (part: Clients, offer: Offer): Options => ({
   },
 })
 
-const queueOptions = (part: Queue, offer: Offer): Options => ({
+const queueOptions = (part: Queue, offer: BriefOffer): Options => ({
   ...refuseAll('The queue is a managed service, which takes any load and keeps its jobs on disk.'),
   redelivery: {
     about:
@@ -151,7 +151,7 @@ const queueOptions = (part: Queue, offer: Offer): Options => ({
   },
 })
 
-const cacheOptions = (part: Cache, offer: Offer): Options => ({
+const cacheOptions = (part: Cache, offer: BriefOffer): Options => ({
   ...refuseAll('One machine holds the whole cache, and answers any load from memory.'),
   ttl: {
     about: 'The time to live: for how long the cache serves an entry that nobody has deleted.',
@@ -159,7 +159,7 @@ const cacheOptions = (part: Cache, offer: Offer): Options => ({
   },
 })
 
-export const partOptionsOf = (part: Part, definition: PartDefinition, offer: Offer): Options => {
+export const partOptionsOf = (part: Part, definition: PartDefinition, offer: BriefOffer): Options => {
   if (part.kind === 'provider' || offer.fixed.includes(part.name))
     return refuseAll(`Somebody else runs ${part.called}. You can change only the steps that call it.`)
   switch (part.kind) {

@@ -1,26 +1,33 @@
 // The changes that a step offers. No text says whether a change suits the step.
 
 import { lookup } from '../../../engine/kernel/lookup.ts'
-import { addedPartsFor, type Change, type Settings } from '../../changing/apply-changes.ts'
-import { type Plan, partOf } from '../../reading/plan.ts'
+import { addedPartsFor, type DesignChange, type Settings } from '../../changing/apply-changes.ts'
+import { type DesignPlan, partOf } from '../../reading/plan.ts'
 import type { Design } from '../../reading/schema.ts'
 import { allWrittenSteps, type WrittenStep } from '../../reading/written-steps.ts'
-import type { Offer } from './offer-schema.ts'
+import type { BriefOffer } from './offer-schema.ts'
 import { amounts, asCount, asDuration, priceTagOf, yesOrNo } from './option-values.ts'
-import { listKeyOf, type OfferedValue, type Option, type Refusal, type STEP_ROWS, stepIdOf } from './subject.ts'
+import {
+  type ChangeableRow,
+  listKeyOf,
+  type OfferedValue,
+  type RefusedRow,
+  type STEP_ROWS,
+  stepIdOf,
+} from './subject.ts'
 
 interface Context {
-  readonly plan: Plan
-  readonly offer: Offer
+  readonly plan: DesignPlan
+  readonly offer: BriefOffer
   readonly step: WrittenStep
   /** The list that it is in. */
   readonly siblings: readonly WrittenStep[]
   /** What sentences call the part that it calls. */
   readonly target: string
-  set(settings: Settings): readonly Change[]
+  set(settings: Settings): readonly DesignChange[]
 }
 
-const timeout = ({ plan, offer, step, target, set }: Context): Option => {
+const timeout = ({ plan, offer, step, target, set }: Context): ChangeableRow => {
   const start = step.definition.timeoutMs as number
   const part = partOf(plan, step.at)
   const usualMs = 'takesMs' in part ? part.takesMs : 0
@@ -40,7 +47,7 @@ const timeout = ({ plan, offer, step, target, set }: Context): Option => {
   }
 }
 
-const retries = ({ offer, step, set }: Context): Option => ({
+const retries = ({ offer, step, set }: Context): ChangeableRow => ({
   about:
     'Further tries after an error or a timeout, with exponential backoff and jitter. The request keeps its worker meanwhile.',
   ...amounts(offer.retries, step.definition.retries as number, count => ({
@@ -56,7 +63,7 @@ const WHY_NO_KEY: { readonly [verb: string]: string } = {
     "A job always carries the request's id. The queue does not look at it, but the steps of the job can use it as a key.",
 }
 
-const key = ({ plan, offer, step, target, set }: Context): Option | Refusal => {
+const key = ({ plan, offer, step, target, set }: Context): ChangeableRow | RefusedRow => {
   if (step.verb !== 'call')
     return { whyNot: lookup(WHY_NO_KEY, step.verb) ?? "This write already carries the request's id." }
   const runsSteps = partOf(plan, step.at).kind !== 'provider'
@@ -73,7 +80,7 @@ const key = ({ plan, offer, step, target, set }: Context): Option | Refusal => {
   }
 }
 
-const breaker = ({ offer, step, target, set }: Context): Option => ({
+const breaker = ({ offer, step, target, set }: Context): ChangeableRow => ({
   about:
     'A circuit breaker opens after five errors or timeouts in a row. The step then fails at once for 1 s, until a trial call succeeds.',
   ...yesOrNo(step.definition.breaker === true, isOn => set({ breaker: isOn || null }), {
@@ -82,7 +89,7 @@ const breaker = ({ offer, step, target, set }: Context): Option => ({
   }),
 })
 
-const optional = ({ step, set }: Context): Option => ({
+const optional = ({ step, set }: Context): ChangeableRow => ({
   about:
     'What happens when the last try has failed: the caller gets an error, or the work goes on without this step (graceful degradation).',
   ...yesOrNo(
@@ -96,7 +103,7 @@ const optional = ({ step, set }: Context): Option => ({
   ),
 })
 
-const move = ({ step, siblings }: Context): Option | Refusal => {
+const move = ({ step, siblings }: Context): ChangeableRow | RefusedRow => {
   if (siblings.length === 1) return { whyNot: 'Its service runs no other step here, so there is no order to change.' }
   const values = siblings.map((other, index): OfferedValue => {
     if (other === step) return { id: 'no', changes: [] }
@@ -118,7 +125,11 @@ const move = ({ step, siblings }: Context): Option | Refusal => {
 }
 
 /** The parts that a change adds for a step, as they start. */
-export const addedPartsOf = ({ parts }: Design, { verb, name, at }: WrittenStep, offer: Offer): Design['parts'] => {
+export const addedPartsOf = (
+  { parts }: Design,
+  { verb, name, at }: WrittenStep,
+  offer: BriefOffer,
+): Design['parts'] => {
   const { queue, workers } = addedPartsFor(name)
   const { prices } = offer
   const canBeCached = verb === 'read' && parts[at]?.kind === 'database'
@@ -141,12 +152,12 @@ export const addedPartsOf = ({ parts }: Design, { verb, name, at }: WrittenStep,
   }
 }
 
-const setUp = ({ plan, step, offer }: Context, names: readonly string[]): readonly Change[] =>
+const setUp = ({ plan, step, offer }: Context, names: readonly string[]): readonly DesignChange[] =>
   Object.entries(addedPartsOf(plan.design, step, offer)).flatMap(([part, set]) =>
     names.includes(part) ? { part, set: set as Settings } : [],
   )
 
-const when = (context: Context): Option => {
+const when = (context: Context): ChangeableRow => {
   const { plan, step, siblings, offer } = context
   const { prices } = offer
   const outbox = 'The job is stored in the transaction of the last write before it, and a relay sends it to the queue.'
@@ -190,7 +201,7 @@ const when = (context: Context): Option => {
   }
 }
 
-const cache = (context: Context): Option | Refusal => {
+const cache = (context: Context): ChangeableRow | RefusedRow => {
   const { plan, offer, step, target } = context
   if (step.verb === 'call')
     return {
@@ -212,7 +223,7 @@ const cache = (context: Context): Option | Refusal => {
   }
 }
 
-const undo = ({ offer, step, set }: Context): Option | Refusal => {
+const undo = ({ offer, step, set }: Context): ChangeableRow | RefusedRow => {
   const name = step.definition.undo ?? lookup(offer.undos, stepIdOf(step))
   if (step.verb === 'read') return { whyNot: 'A read leaves nothing behind to undo.' }
   if (name === undefined) return { whyNot: `Nothing can take back the ${step.verb === 'enqueue' ? 'job' : step.name}.` }
@@ -227,10 +238,10 @@ const undo = ({ offer, step, set }: Context): Option | Refusal => {
 
 /** The step must state its timeout and its retries. */
 export const stepOptionsOf = (
-  plan: Plan,
-  offer: Offer,
+  plan: DesignPlan,
+  offer: BriefOffer,
   step: WrittenStep,
-): { readonly [kind in keyof typeof STEP_ROWS]: Option | Refusal } => {
+): { readonly [kind in keyof typeof STEP_ROWS]: ChangeableRow | RefusedRow } => {
   const context: Context = {
     plan,
     offer,

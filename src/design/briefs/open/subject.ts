@@ -1,5 +1,5 @@
 // An open brief's board lists subjects, which are its steps and parts. All subjects of one sort have the same rows.
-import type { Change } from '../../changing/apply-changes.ts'
+import type { DesignChange } from '../../changing/apply-changes.ts'
 import type { WrittenStep } from '../../reading/written-steps.ts'
 
 /** Scripts and journals use the keys, as in `charge.key=yes`. */
@@ -38,11 +38,11 @@ export interface OfferedValue {
   /** Besides the machines that it adds. */
   readonly price?: number
   readonly drawback?: string
-  readonly changes: readonly Change[]
+  readonly changes: readonly DesignChange[]
 }
 
 /** A row that can be changed. */
-export interface Option {
+export interface ChangeableRow {
   readonly about: string
   /** In the order of the board. */
   readonly values: readonly OfferedValue[]
@@ -52,20 +52,20 @@ export interface Option {
   readonly priceTag?: string
 }
 
-export interface Refusal {
+export interface RefusedRow {
   readonly whyNot: string
 }
 
-export type Row = { readonly kind: RowKind } & (
-  | Refusal
+export type BoardRow = { readonly kind: RowKind } & (
+  | RefusedRow
   | { readonly valueIds: readonly string[]; readonly priceTag?: string }
 )
 
-export interface Subject {
+export interface BoardSubject {
   readonly id: string
   readonly label: string
   readonly sort: 'step' | 'part'
-  readonly rows: readonly Row[]
+  readonly rows: readonly BoardRow[]
 }
 
 export const decisionIdOf = (subject: string, kind: RowKind): string => `${subject}.${kind}`

@@ -5,16 +5,16 @@ import type { LabError } from '../../../engine/lab/definition/lab-error.ts'
 import { deriveDays } from '../../faults/derived-days.ts'
 import { CONFIRMED, type DataPromise } from '../../reading/demands.ts'
 import { limitErrorsOf } from '../../reading/limits.ts'
-import type { Plan } from '../../reading/plan.ts'
+import type { DesignPlan } from '../../reading/plan.ts'
 import { readsOf, writesOf } from '../../reading/promised-steps.ts'
 import { planOf } from '../../reading/resolve-plan.ts'
 import { promiseErrorsOf } from '../../reading/validate-demands.ts'
 import { designErrorsOf, errorIf, nameErrors, referenceErrorsOf } from '../../reading/validate-design.ts'
 import { allWrittenSteps } from '../../reading/written-steps.ts'
 import type { OwnDesignFile } from './own-design-schema.ts'
-import type { Shape } from './read-shape.ts'
+import type { FileShape } from './read-shape.ts'
 
-const placeErrorsOf = ({ design, parts, places }: Plan): readonly LabError[] => [
+const placeErrorsOf = ({ design, parts, places }: DesignPlan): readonly LabError[] => [
   ...places.flatMap(place =>
     errorIf(parts.has(place), ['parts', place], `"${place}" is both a part and a place; rename one of them.`),
   ),
@@ -33,7 +33,7 @@ const placeErrorsOf = ({ design, parts, places }: Plan): readonly LabError[] => 
 ]
 
 const ownPromiseErrorsOf = (
-  plan: Plan,
+  plan: DesignPlan,
   promises: readonly DataPromise[],
   days: readonly string[],
 ): readonly LabError[] =>
@@ -76,7 +76,7 @@ const promiseNameErrorsOf = (file: OwnDesignFile): readonly LabError[] => {
   })
 }
 
-const fitErrorsOf = ({ file, isWhole }: Shape): readonly LabError[] => {
+const fitErrorsOf = ({ file, isWhole }: FileShape): readonly LabError[] => {
   const { parts, requests, served, peak, promises, accepted } = file
   if (!parts || !requests) return []
   const dangling = referenceErrorsOf(file)
@@ -99,7 +99,7 @@ const fitErrorsOf = ({ file, isWhole }: Shape): readonly LabError[] => {
 }
 
 /** Where something has been patched over, a further error may come from the patch. */
-export const errorsOfFile = (shape: Shape): readonly LabError[] => {
+export const errorsOfFile = (shape: FileShape): readonly LabError[] => {
   const isPatched = ({ path }: LabError): boolean =>
     shape.errors.some(error => path.every((key, index) => key === (error.path[index] ?? key)))
   return [...shape.errors, ...fitErrorsOf(shape).filter(error => !isPatched(error))]

@@ -20,11 +20,11 @@ import { deriveDays } from '../../faults/derived-days.ts'
 import { judgeRun } from '../../judging/judge-run.ts'
 import { type Lapse, type Lapses, noteLapses } from '../../judging/lapses.ts'
 import type { DataPromise } from '../../reading/demands.ts'
-import { type Plan, partOf, type Step } from '../../reading/plan.ts'
+import { type DesignPlan, partOf, type Step } from '../../reading/plan.ts'
 import { planOf } from '../../reading/resolve-plan.ts'
 import { designErrorsOf } from '../../reading/validate-design.ts'
 import { runScenario } from '../../running/run-scenario.ts'
-import { type Finding, keyOfFinding, servesTooFew, topicOf } from './findings.ts'
+import { type DesignFinding, keyOfFinding, servesTooFew, topicOf } from './findings.ts'
 import type { OwnDesign, Patched } from './own-design.ts'
 import { AIMED_DAY_ID, boundsOf, dayIdsOf, type ReviewedDay, reviewFurther } from './review-design.ts'
 import { Baseline, noteAimedLapses } from './unspoken.ts'
@@ -56,16 +56,16 @@ export interface Rest {
   /** Whether a day passes although the cause is still there. */
   readonly lingers: boolean
   /** The other findings that still break one of its promises. */
-  readonly alsoNeeded: readonly Finding[]
+  readonly alsoNeeded: readonly DesignFinding[]
   /** Those of its promises, which a longer fault still breaks. */
   readonly bounds: readonly Bound[]
 }
 
 /** Why a change was turned down. `known` is a finding with the same cause, which the change only lets do more harm. */
 export type Damage =
-  | (Lapse & { readonly known: Finding | undefined })
+  | (Lapse & { readonly known: DesignFinding | undefined })
   | { readonly kind: 'stacked-retries' | 'defeated-fallback'; readonly step: Step; readonly known?: undefined }
-  | { readonly kind: 'breach'; readonly example: Example; readonly known: Finding | undefined }
+  | { readonly kind: 'breach'; readonly example: Example; readonly known: DesignFinding | undefined }
 
 export type Remedy =
   | { readonly outcome: 'found'; readonly cure: Cure; readonly rest: Rest }
@@ -84,14 +84,14 @@ interface Trial extends Omit<Cure, 'sideEffects' | 'bounds'> {
 interface Review {
   readonly own: OwnDesign
   readonly days: readonly ReviewedDay[]
-  readonly findings: readonly Finding[]
+  readonly findings: readonly DesignFinding[]
 }
 
 interface Search extends Review {
   readonly baseline: Baseline
 }
 
-const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
+const touchedRequestsOf = (before: DesignPlan, after: DesignPlan): readonly string[] => {
   const differs = (section: 'parts' | 'requests', name: string): boolean =>
     !isSameJson(before.design[section][name] as Json, after.design[section][name] as Json)
   return [...after.requests.values()].flatMap(({ name, clients, allSteps }) => {
@@ -105,7 +105,7 @@ const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
 }
 
 /** What shows without a run. */
-const plainDamageOf = (before: Plan, after: Plan): Damage | null => {
+const plainDamageOf = (before: DesignPlan, after: DesignPlan): Damage | null => {
   const [stacked, defeated] = [findStackedRetries(before, after), findDefeatedFallback(before, after)]
   if (stacked) return { kind: 'stacked-retries', step: stacked }
   return defeated ? { kind: 'defeated-fallback', step: defeated } : null
@@ -143,7 +143,7 @@ const trialOf = (own: OwnDesign, candidate: Candidate): Trial | null => {
 }
 
 /** `findings` have one mechanism. */
-const trialsFor = (own: OwnDesign, findings: readonly [Finding, ...Finding[]]): readonly Trial[] => {
+const trialsFor = (own: OwnDesign, findings: readonly [DesignFinding, ...DesignFinding[]]): readonly Trial[] => {
   const plan = planOf(own.written)
   const problems = findings.map(({ examples, example, requests, promises }) => {
     const blamed = [...new Set([example, ...examples].flatMap(({ step }) => plan.steps.get(step ?? '') ?? []))]
@@ -176,7 +176,7 @@ function* findingBehind(
   { findings }: Review,
   { own }: Trial,
   { scenario, promise }: Lapse,
-): Sliced<Finding | undefined> {
+): Sliced<DesignFinding | undefined> {
   if (promise === null) return undefined
   const run = yield* runScenario(planOf(own.design), scenario)
   const { examples } = resultOf(run, judgeRun(run, { served: {}, promises: [promise] }))
@@ -208,7 +208,7 @@ function* runOnceMore(search: Search, trial: Trial, id: string): Sliced<Reviewed
 }
 
 /** Harm that comes back under another name has not been removed. */
-const persistsIn = ({ findings }: Review, { own }: Trial, finding: Finding, { result }: ReviewedDay): boolean =>
+const persistsIn = ({ findings }: Review, { own }: Trial, finding: DesignFinding, { result }: ReviewedDay): boolean =>
   isUndecided(result) ||
   result.examples.some((example: Example) => {
     const key = keyOfFinding(own, example)
@@ -223,7 +223,7 @@ const persistsIn = ({ findings }: Review, { own }: Trial, finding: Finding, { re
   })
 
 /** The finding's own days are run with every seed, beginning with the one that tells its story. */
-function* isGoneFromItsDays(search: Search, trial: Trial, finding: Finding): Sliced<boolean> {
+function* isGoneFromItsDays(search: Search, trial: Trial, finding: DesignFinding): Sliced<boolean> {
   const ids = [...new Set([finding.replayed, ...finding.days].map(({ id }) => id))].filter(id =>
     dayIdsOf(trial.own).includes(id),
   )
@@ -238,11 +238,11 @@ function* isGoneFromItsDays(search: Search, trial: Trial, finding: Finding): Sli
 }
 
 /** A simulated customer never clicks again, but a real one does. So without retries a repeat only seems to be gone. */
-const hidesRepeat = ({ own }: Review, trial: Trial, { promises, requests }: Finding): boolean =>
+const hidesRepeat = ({ own }: Review, trial: Trial, { promises, requests }: DesignFinding): boolean =>
   promises.some(promise => 'once' in promise) && dropsRetries(planOf(own.written), planOf(trial.own.written), requests)
 
 /** The aimed faults come early, because they are the likeliest to show harm. */
-function* removesSafely(search: Search, trial: Trial, finding: Finding): Sliced<boolean> {
+function* removesSafely(search: Search, trial: Trial, finding: DesignFinding): Sliced<boolean> {
   if (hidesRepeat(search, trial, finding) || !(yield* isGoneFromItsDays(search, trial, finding))) return false
   for (const request of trial.unstruck.splice(0)) {
     const lapses: Lapses = new Map()
@@ -286,7 +286,7 @@ const newBoundsOf = ({ days }: Review, trial: Trial): readonly Bound[] =>
 const restOf = (
   { findings }: Review,
   trial: Trial,
-  { kind, days, promises, example: { mechanism, part } }: Finding,
+  { kind, days, promises, example: { mechanism, part } }: DesignFinding,
 ): Rest => {
   const after = kind === 'breach' ? [] : days.flatMap(({ id }) => trial.days.get(id) ?? [])
   const hasCause = ({ result }: ReviewedDay): boolean =>
@@ -307,7 +307,7 @@ const costOf = (review: Review, trial: Trial): number =>
   sideEffectsOf(review, trial).filter(({ day }) => review.days.some(({ id }) => id === day)).length
 
 /** The first that has no side effects, or else the one with the fewest. */
-function* bestOf(search: Search, trials: readonly Trial[], finding: Finding): Sliced<Trial | undefined> {
+function* bestOf(search: Search, trials: readonly Trial[], finding: DesignFinding): Sliced<Trial | undefined> {
   let best: Trial | undefined
   for (const trial of trials.toSorted((a, b) => Number(a.isLastResort ?? false) - Number(b.isLastResort ?? false))) {
     if ((best && trial.isLastResort) || !(yield* removesSafely(search, trial, finding))) continue
@@ -317,7 +317,7 @@ function* bestOf(search: Search, trials: readonly Trial[], finding: Finding): Sl
   return best
 }
 
-const isAkin = (a: Finding, b: Finding): boolean =>
+const isAkin = (a: DesignFinding, b: DesignFinding): boolean =>
   a.example.part === b.example.part ||
   topicOf(a) === topicOf(b) ||
   a.promises.some(promise => b.promises.includes(promise))
@@ -340,7 +340,7 @@ export function* findRemedies(
     if (!known.has(trial.patch)) known.set(trial.patch, trial)
     return known.get(trial.patch) as Trial
   }
-  const adopt = (trial: Trial, finding: Finding): Remedy => {
+  const adopt = (trial: Trial, finding: DesignFinding): Remedy => {
     const [owner, rest] = [owners.get(trial), restOf(review, trial, finding)]
     if (owner !== undefined) return { outcome: 'shared', finding: owner, rest }
     owners.set(trial, findings.indexOf(finding))
@@ -355,12 +355,12 @@ export function* findRemedies(
     const suited = trialsFor(own, [finding]).map(intern)
     // One patch for the same flaw at several parts is less to read, and less to run.
     const [first, ...others] = findings.filter(other => topicOf(other) === topicOf(finding))
-    const open: Finding[] = []
+    const open: DesignFinding[] = []
     for (const other of first === finding ? others : [])
       if (!(yield* bestOf(search, [...owners.keys()], other))) open.push(other)
     const joint = open.length > 0 ? trialsFor(own, [finding, ...open]).map(intern) : []
     const akin = [...owners].flatMap(([trial, owner]) =>
-      findings.some(other => topicOf(other) === topicOf(findings[owner] as Finding) && isAkin(finding, other))
+      findings.some(other => topicOf(other) === topicOf(findings[owner] as DesignFinding) && isAkin(finding, other))
         ? trial
         : [],
     )

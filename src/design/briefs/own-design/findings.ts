@@ -12,7 +12,7 @@ import { planOf } from '../../reading/resolve-plan.ts'
 import type { OwnDesign } from './own-design.ts'
 import { AIMED_DAY_ID, numberOf, type ReviewedDay } from './review-design.ts'
 
-export interface Finding {
+export interface DesignFinding {
   readonly key: string
   /** A `dependency` covers all the ways in which a whole part can be out of reach. */
   readonly kind: 'breach' | 'shortfall' | 'dependency'
@@ -28,7 +28,7 @@ export interface Finding {
 
 const OUT_OF_REACH: readonly Mechanism[] = ['errors', 'partitioned', 'replica-cut-off', 'broken-server']
 
-const kindOf = ({ design }: OwnDesign, { promise, mechanism, part, scenario }: Example): Finding['kind'] => {
+const kindOf = ({ design }: OwnDesign, { promise, mechanism, part, scenario }: Example): DesignFinding['kind'] => {
   if (promise !== null) return 'breach'
   const { machines } = partOf(planOf(design), part)
   if (mechanism === 'failed-health-checks' && scenario.day.faults?.some(fault => 'cut' in fault)) return 'dependency'
@@ -44,22 +44,22 @@ export const keyOfFinding = (own: OwnDesign, example: Example): string => {
 }
 
 /** Findings that differ only in their part are told as one. */
-export const topicOf = ({ kind, example }: Finding): string =>
+export const topicOf = ({ kind, example }: DesignFinding): string =>
   kind === 'dependency' ? kind : `${kind} ${example.mechanism}`
 
 const isOrdinary = ({ id }: ReviewedDay): boolean => id === 'calm' || id === 'peak'
 
 /** What fails without any fault comes first, and harm to data before harm to availability. */
-const rankOf = ({ kind, days }: Finding): number =>
+const rankOf = ({ kind, days }: DesignFinding): number =>
   kind === 'dependency'
     ? 4
     : [days.some(({ id }) => id === 'calm'), kind === 'breach', days.some(isOrdinary), true].indexOf(true)
 
 /** The worst first. */
-export const findingsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly Finding[] => {
+export const findingsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly DesignFinding[] => {
   const sightings = days.flatMap(day => day.result.examples.map(example => ({ example, day })))
   return [...groupBy(sightings, ({ example }) => keyOfFinding(own, example))]
-    .map(([key, group]): Finding => {
+    .map(([key, group]): DesignFinding => {
       const lengthOf = ({ example }: (typeof group)[number]): number => example.story.moments.length
       const calm = group.find(({ day }) => day.id === 'calm')
       const { example, day } = calm ?? group.reduce((best, next) => (lengthOf(next) < lengthOf(best) ? next : best))
@@ -87,7 +87,7 @@ export const findingsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readon
 const MAX_PARTS_NAMED = 3
 
 /** `findings` have one topic. */
-export const titleOf = ({ design }: OwnDesign, findings: readonly [Finding, ...Finding[]]): string => {
+export const titleOf = ({ design }: OwnDesign, findings: readonly [DesignFinding, ...DesignFinding[]]): string => {
   const [{ kind, example }] = findings
   const plan = planOf(design)
   // The part that a request never reached is not to blame for the gap.
@@ -120,7 +120,7 @@ export const servesTooFew = ({ result }: ReviewedDay): boolean => result.shares.
 
 export const describeHarm = (
   own: OwnDesign,
-  { promises, requests, days, examples }: Pick<Finding, 'promises' | 'requests' | 'days' | 'examples'>,
+  { promises, requests, days, examples }: Pick<DesignFinding, 'promises' | 'requests' | 'days' | 'examples'>,
 ): string => {
   const when = describeWhen(days.map(({ id }) => id))
   const kinds = joinWithAnd(requests.map(pluralOf))

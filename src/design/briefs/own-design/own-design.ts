@@ -3,7 +3,7 @@ import type { Revision } from '../../changing/apply-changes.ts'
 import { deriveDays } from '../../faults/derived-days.ts'
 import { DEFAULT_SERVED_PERCENT } from '../../reading/defaults.ts'
 import { type AimedFaultKind, type DataPromise, type Demands, isAboutReads } from '../../reading/demands.ts'
-import type { Plan } from '../../reading/plan.ts'
+import type { DesignPlan } from '../../reading/plan.ts'
 import { planOf } from '../../reading/resolve-plan.ts'
 import { type ScaledDesign, scaleLoad } from '../../reading/scale-load.ts'
 import type { Design } from '../../reading/schema.ts'
@@ -35,7 +35,7 @@ export interface Patched {
 }
 
 /** Every kind of promise meets every aimed fault that could break it. */
-export const aimedFaultsFor = (plan: Plan, promises: readonly DataPromise[]): readonly AimedFaultKind[] => {
+export const aimedFaultsFor = (plan: DesignPlan, promises: readonly DataPromise[]): readonly AimedFaultKind[] => {
   const steps = [...plan.steps.values()]
   const canDecline = steps.some(({ stock, at }) => stock > 0 || (at.kind === 'provider' && at.declinesEvery !== null))
   const writes = steps.some(({ action, target }) => action !== 'read' && target.kind === 'database')

@@ -131,7 +131,7 @@ const patchOver = (root: unknown, issue: Issue): void => {
   else delete container[key]
 }
 
-export interface Shape {
+export interface FileShape {
   /** With what was probably meant in the place of each mistake, or else without it. */
   readonly file: OwnDesignFile
   /** If false, something that the schema requires is missing, and only its names can be checked. */
@@ -144,7 +144,7 @@ const parse = (value: unknown) =>
     error: issue => (issue.code === 'unrecognized_keys' ? knownKeysOf(issue)?.join(' ') : undefined),
   })
 
-export const readShape = (written: unknown): Shape => {
+export const readShape = (written: unknown): FileShape => {
   const value = structuredClone(written)
   const errors: LabError[] = []
   for (let result = parse(value); !result.success; result = parse(value)) {

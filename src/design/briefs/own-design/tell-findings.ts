@@ -8,10 +8,10 @@ import { type ExampleExplanation, explainExample } from '../../explaining/explai
 import { MECHANISMS, mechanismTextsOf } from '../../explaining/mechanisms.ts'
 import type { DataPromise } from '../../reading/demands.ts'
 import { leavesSomething } from '../../reading/effects.ts'
-import { flatten, isGroup, type Plan, partOf, requestOf } from '../../reading/plan.ts'
+import { type DesignPlan, flatten, isGroup, partOf, requestOf } from '../../reading/plan.ts'
 import { planOf } from '../../reading/resolve-plan.ts'
 import type { Cure, Damage, Remedy, Rest } from './find-remedies.ts'
-import { describeHarm, describeWhen, type Finding, listPromises, titleOf, topicOf } from './findings.ts'
+import { type DesignFinding, describeHarm, describeWhen, listPromises, titleOf, topicOf } from './findings.ts'
 import type { OwnDesign } from './own-design.ts'
 import { PATTERNS } from './patterns.ts'
 import { numberOf } from './review-design.ts'
@@ -26,7 +26,7 @@ export interface ToldRemedy {
 
 /** A finding at one part. */
 export interface ToldPart {
-  readonly finding: Finding
+  readonly finding: DesignFinding
   /** Null until it has been looked for. */
   readonly remedy: ToldRemedy | null
 }
@@ -47,7 +47,7 @@ export interface ToldFinding {
   readonly explanation: string
   readonly story: ExampleExplanation
   /** The one that the story is from. */
-  readonly finding: Finding
+  readonly finding: DesignFinding
   readonly parts: readonly ToldPart[]
   /** Those of its parts, without repeats. Empty until they have been looked for, and for `outages`. */
   readonly remedies: readonly ToldRemedy[]
@@ -59,9 +59,9 @@ export interface ToldFinding {
 
 const lowerFirst = (text: string): string => text.replace(/^./, first => first.toLowerCase())
 
-type Groups = readonly (readonly Finding[])[]
+type Groups = readonly (readonly DesignFinding[])[]
 
-const tellAlsoNeeded = ({ alsoNeeded }: Rest, finding: Finding, groups: Groups): string => {
+const tellAlsoNeeded = ({ alsoNeeded }: Rest, finding: DesignFinding, groups: Groups): string => {
   const names = groups.flatMap((group, index) => {
     if (!group.some(each => alsoNeeded.includes(each))) return []
     return group.includes(finding) ? 'the rest of this finding' : `finding ${index + 1}`
@@ -128,7 +128,7 @@ const describeDamage = (own: OwnDesign, damage: Damage): string => {
 
 const tellDecision = (
   own: OwnDesign,
-  finding: Finding,
+  finding: DesignFinding,
   { tried }: Extract<Remedy, { outcome: 'none' }>,
   groups: Groups,
 ): ToldRemedy => {
@@ -156,7 +156,7 @@ const tellDecision = (
   )
 }
 
-const helpFor = (plan: Plan, { examples, example, requests }: Finding): string => {
+const helpFor = (plan: DesignPlan, { examples, example, requests }: DesignFinding): string => {
   const part = partOf(plan, example.part)
   const callers = [...plan.steps.values()].filter(
     step => (step.at === part || step.target === part) && !isGroup(step) && requests.includes(step.request),
@@ -188,7 +188,7 @@ export const describeOutage = ({ part, requests, help }: ToldOutage): string =>
 export const OUTAGE_ADVICE =
   'The hints have not been tested. To live with the outages of a part, add its name to "accepted".'
 
-const explanationOf = ({ design }: OwnDesign, { kind, example }: Finding): string =>
+const explanationOf = ({ design }: OwnDesign, { kind, example }: DesignFinding): string =>
   kind === 'dependency'
     ? 'They fail while a part that they need is down, answers with errors, or cannot be reached.'
     : mechanismTextsOf(design, example).explanation
@@ -196,18 +196,18 @@ const explanationOf = ({ design }: OwnDesign, { kind, example }: Finding): strin
 /** `remedies` is null if none are being looked for. */
 export const tellFindings = (
   own: OwnDesign,
-  findings: readonly Finding[],
+  findings: readonly DesignFinding[],
   remedies: readonly Remedy[] | null,
 ): readonly ToldFinding[] => {
   const plan = planOf(own.design)
   const groups = [...groupBy(findings, topicOf).values()]
-  const remedyOf = (finding: Finding): Remedy | undefined => remedies?.[findings.indexOf(finding)]
-  const groupWithRemedy = (finding: Finding): number => {
+  const remedyOf = (finding: DesignFinding): Remedy | undefined => remedies?.[findings.indexOf(finding)]
+  const groupWithRemedy = (finding: DesignFinding): number => {
     const remedy = remedyOf(finding)
     const owner = remedy?.outcome === 'shared' ? findings[remedy.finding] : finding
-    return groups.findIndex(group => group.includes(owner as Finding))
+    return groups.findIndex(group => group.includes(owner as DesignFinding))
   }
-  const tellRemedy = (finding: Finding): ToldRemedy | null => {
+  const tellRemedy = (finding: DesignFinding): ToldRemedy | null => {
     const remedy = remedyOf(finding)
     if (finding.kind === 'dependency')
       return remedies && withoutPatch(`What would help: ${helpFor(plan, finding)}.`, OUTAGE_ADVICE)
@@ -225,9 +225,11 @@ export const tellFindings = (
   }
   return groups.map((group, index) => {
     const [first] = group
-    const all = <Item>(itemsOf: (finding: Finding) => readonly Item[]): Item[] => [...new Set(group.flatMap(itemsOf))]
+    const all = <Item>(itemsOf: (finding: DesignFinding) => readonly Item[]): Item[] => [
+      ...new Set(group.flatMap(itemsOf)),
+    ]
     const parts = group.map(finding => ({ finding, remedy: tellRemedy(finding) }))
-    const isCovered = (finding: Finding): boolean =>
+    const isCovered = (finding: DesignFinding): boolean =>
       finding.kind === 'dependency' || (remedyOf(finding)?.outcome === 'shared' && groupWithRemedy(finding) === index)
     const told = parts.flatMap(({ finding, remedy }) => (remedy && !isCovered(finding) ? { finding, remedy } : []))
     const distinct = [...groupBy(told, ({ remedy }) => JSON.stringify(remedy)).values()]

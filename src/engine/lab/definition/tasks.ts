@@ -19,13 +19,13 @@ export interface ResolvedRunDefinition {
 }
 
 /** Why an attempt has failed. */
-export interface Explanation {
+export interface FailureExplanation {
   readonly because: string
   /** Whether it also says what to try next. */
   readonly advises?: boolean
 }
 
-export interface WrongAttempt extends ResolvedRunDefinition, Explanation {
+export interface WrongAttempt extends ResolvedRunDefinition, FailureExplanation {
   readonly truth?: Condition
 }
 
@@ -130,7 +130,7 @@ export interface Goal {
   /** The text must fit every way of reaching the goal. */
   readonly successExplanation: string | null
   /** Conditions that end the attempt as a failure. */
-  readonly deadEnds: readonly (Explanation & { readonly when: Condition })[]
+  readonly deadEnds: readonly (FailureExplanation & { readonly when: Condition })[]
   /** For a run that has come to rest with the goal still open. */
   readonly remarks: readonly ConditionalText[]
   readonly tips: readonly string[]

@@ -8,7 +8,15 @@ import { type Command, verbOf } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
 import type { NodeSetExpression } from '../language/node-set.ts'
 import { possessiveOf } from '../naming/names.ts'
-import { type CommandOf, cutWords, healWords, linkWords, messageWords, type Naming, type Words } from './link-words.ts'
+import {
+  type CommandOf,
+  cutWords,
+  type FaultWords,
+  healWords,
+  linkWords,
+  messageWords,
+  type Naming,
+} from './link-words.ts'
 
 export interface FaultKind<Strike extends Command = Command, Repair extends Command = Command> {
   /** As `verbOf` gives them. They are equal if one verb does both, as `slow(n1 0)` ends `slow(n1 20)`. */
@@ -16,10 +24,10 @@ export interface FaultKind<Strike extends Command = Command, Repair extends Comm
   /** What a machine has of it now, as commands on `nodes`. Unset if it strikes no machine, or has no right value. */
   presentOn?(state: NodeState, nodes: NodeSetExpression): readonly Strike[]
   repairOf(fault: Strike): Repair
-  wordsOf(command: Strike | Repair, naming: Naming): Words
+  wordsOf(command: Strike | Repair, naming: Naming): FaultWords
 }
 
-const words = (order: string, report: string): Words => ({ order, report })
+const words = (order: string, report: string): FaultWords => ({ order, report })
 
 const crash: FaultKind<CommandOf<'crash'>, CommandOf<'restart'>> = {
   verbs: ['crash', 'restart'],

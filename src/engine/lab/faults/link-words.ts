@@ -12,7 +12,7 @@ import { formatSentence } from '../story/sentence.ts'
 
 export type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 
-export interface Words {
+export interface FaultWords {
   /** As a list offers it: `kill n1`. */
   readonly order: string
   /** As a story tells it. `{nodes}` stands for the machines that it strikes. */
@@ -96,7 +96,7 @@ const describeMessage = (lab: Lab, selector: MessageSelector): string => {
 }
 
 /** `_` stands for the messages that the command acts on. */
-const MESSAGE_WORDS: { readonly [Act in CommandOf<'message'>['do']]: Words } = {
+const MESSAGE_WORDS: { readonly [Act in CommandOf<'message'>['do']]: FaultWords } = {
   hold: { order: 'hold back _', report: '_ is held up' },
   release: { order: 'release _', report: '_ travels on' },
   deliver: { order: 'deliver _ at once', report: '_ arrives at once' },
@@ -105,7 +105,7 @@ const MESSAGE_WORDS: { readonly [Act in CommandOf<'message'>['do']]: Words } = {
   garble: { order: 'flip a bit of _', report: '_ is corrupted' },
 }
 
-export const messageWords = ({ do: act, selector }: CommandOf<'message'>, { lab }: Naming): Words => {
+export const messageWords = ({ do: act, selector }: CommandOf<'message'>, { lab }: Naming): FaultWords => {
   const message = describeMessage(lab, selector)
   const object =
     act === 'release' && message === 'Each message'
@@ -115,7 +115,7 @@ export const messageWords = ({ do: act, selector }: CommandOf<'message'>, { lab 
   return { order: order.replace('_', object), report: report.replace('_', message) }
 }
 
-export const cutWords = (cut: LinkSides, { lab, nameOf }: Naming): Words => {
+export const cutWords = (cut: LinkSides, { lab, nameOf }: Naming): FaultWords => {
   const [first, ...others] = cut.sides.map(nameOf)
   const from = others.length > 0 ? ` from ${joinWithAnd(others)}` : ''
   return {
@@ -124,7 +124,7 @@ export const cutWords = (cut: LinkSides, { lab, nameOf }: Naming): Words => {
   }
 }
 
-export const healWords = (heal: LinkSides, { lab, nameOf }: Naming): Words => ({
+export const healWords = (heal: LinkSides, { lab, nameOf }: Naming): FaultWords => ({
   order: heal.sides.length === 0 ? 'heal the network' : `reconnect ${heal.sides.map(nameOf).join(' to ')}`,
   report: tellHeal(lab, heal),
 })
@@ -136,7 +136,7 @@ const orderForLink = (set: CommandOf<'link'>['set'], way: string): string => {
   return set.reorder === undefined ? `change the link ${way}` : `reorder the messages ${way}`
 }
 
-export const linkWords = (command: CommandOf<'link'>, { lab }: Naming): Words => ({
+export const linkWords = (command: CommandOf<'link'>, { lab }: Naming): FaultWords => ({
   order: orderForLink(command.set, describeWay(lab, command)),
   report: tellLink(lab, command),
 })

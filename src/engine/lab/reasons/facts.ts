@@ -8,7 +8,7 @@ import type { Command } from '../language/command.ts'
 import type { Flight } from './traffic.ts'
 
 /** A fault that the change adds or takes away. It strikes either nodes or links. */
-export interface Fault {
+export interface ChangedFault {
   readonly command: Command
   readonly verb: 'crash' | 'pause' | 'slow' | 'clock' | 'cut' | 'link'
   readonly nodes: readonly NodeId[]
@@ -29,8 +29,8 @@ export type Holdup =
   { readonly kind: 'frozen' | 'slowed'; readonly node: NodeId } | { readonly kind: 'lost'; readonly message: Flight }
 
 export type NothingTouched = { readonly rule: 'nothing touched' } & (
-  | { readonly kind: 'idle' | 'no request'; readonly fault: Fault; readonly underWay: Flight | undefined }
-  | { readonly kind: 'already out' | 'none lost' | 'clock unread'; readonly fault: Fault }
+  | { readonly kind: 'idle' | 'no request'; readonly fault: ChangedFault; readonly underWay: Flight | undefined }
+  | { readonly kind: 'already out' | 'none lost' | 'clock unread'; readonly fault: ChangedFault }
   | { readonly kind: 'no occasion'; readonly nodes: readonly NodeId[]; readonly occasion: Occasion }
 )
 

@@ -3,16 +3,16 @@ import { msToUs } from '../../kernel/time.ts'
 import { isRepair } from '../faults/fault-table.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { endsFault } from '../scene/repairs.ts'
-import { doneStepsOf, type Step } from '../scene/steps.ts'
-import type { Fault } from './facts.ts'
+import { doneStepsOf, type StoryStep } from '../scene/steps.ts'
+import type { ChangedFault } from './facts.ts'
 import type { Flight, Traffic } from './traffic.ts'
 
 const VERBS = ['crash', 'pause', 'slow', 'clock', 'cut', 'link'] as const
 
 /** Oldest first. */
-export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[] => {
+export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly ChangedFault[] => {
   const steps = doneStepsOf(view)
-  const repairs = new Set<Step>()
+  const repairs = new Set<StoryStep>()
   return steps.flatMap((step, index) => {
     const { do: command } = step.command
     const verb = VERBS.find(one => one === command.verb)
@@ -34,20 +34,20 @@ export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[]
 })
 
 /** Those that `other` lacks, or has at another time. */
-export const faultsOnlyIn = (run: Traffic, other: Traffic): readonly Fault[] => {
-  const keyOf = ({ command, startUs, endUs }: Fault): string => `${formatCommand(command)} ${startUs} ${endUs}`
+export const faultsOnlyIn = (run: Traffic, other: Traffic): readonly ChangedFault[] => {
+  const keyOf = ({ command, startUs, endUs }: ChangedFault): string => `${formatCommand(command)} ${startUs} ${endUs}`
   const known = faultsOf(other).map(keyOf)
   return faultsOf(run).filter(fault => !known.includes(keyOf(fault)))
 }
 
-export const isLossy = (command: Fault['command']): boolean =>
+export const isLossy = (command: ChangedFault['command']): boolean =>
   command.verb === 'link' && command.set !== 'default' && Boolean(command.set.loss)
 
-export const isOnWayOf = ({ nodes, links }: Fault, { from, to }: Flight): boolean =>
+export const isOnWayOf = ({ nodes, links }: ChangedFault, { from, to }: Flight): boolean =>
   nodes.includes(from) || nodes.includes(to) || links.some(link => link[0] === from && link[1] === to)
 
 /** A link's fault strikes a message as it is sent, whereas a node's also strikes one as it arrives. */
-export const meets = (fault: Fault, flight: Flight): boolean => {
+export const meets = (fault: ChangedFault, flight: Flight): boolean => {
   const isDuring = (atUs = -1): boolean => atUs >= fault.startUs && atUs <= fault.endUs
   if (fault.verb === 'cut' && !flight.loss) return false
   if (fault.nodes.includes(flight.to))

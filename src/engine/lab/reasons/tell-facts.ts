@@ -15,9 +15,9 @@ import { capitalise } from '../story/sentence.ts'
 import type {
   Absence,
   Absorbed,
+  ChangedFault,
   Explanation,
   Facts,
-  Fault,
   Full,
   Holdup,
   NothingTouched,
@@ -114,7 +114,7 @@ const MISSED_OCCASIONS: { readonly [Name in Occasion]: (who: string) => string }
 
 const STATES = { crash: 'dead', pause: 'frozen', slow: 'slow', cut: 'cut', link: 'faulty' } as const
 
-const tellPlace = ({ verb, nodes, command }: Fault, lab: Lab): { place: string; during: string } => {
+const tellPlace = ({ verb, nodes, command }: ChangedFault, lab: Lab): { place: string; during: string } => {
   const isOne =
     'sides' in command
       ? command.sides.length === 2 && command.sides.every(side => lab.nodes.some(({ id }) => id === side.join()))

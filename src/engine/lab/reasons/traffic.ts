@@ -31,7 +31,7 @@ export interface Flight extends MessageRecord {
   handled?: TraceEvent
 }
 
-export interface Note {
+export interface NodeNote {
   readonly node: NodeId
   readonly text: string
   readonly data: JsonObject
@@ -41,11 +41,11 @@ export interface Note {
 /** A run's trace, indexed for the rules. Every list is in the order of time. */
 export interface Traffic extends RecordedRun {
   readonly flights: readonly Flight[]
-  readonly notes: readonly Note[]
+  readonly notes: readonly NodeNote[]
   /** By the index of the event in which the timer fired. */
   readonly firings: ReadonlyMap<number, Countdown>
   flightsOf(op: RequestId | undefined): readonly Flight[]
-  notesOf(text: string): readonly Note[]
+  notesOf(text: string): readonly NodeNote[]
   statusAt(node: NodeId, atUs: number): NodeStatus
   isCutAt(from: NodeId, to: NodeId, atUs: number): boolean
 }
@@ -64,7 +64,7 @@ export const indexTraffic = <Run extends RecordedRun>(run: Run): Run & Traffic =
   const flightsById = new Map<MessageId, Flight>()
   const running = new Map<string, Countdown>()
   const firings = new Map<number, Countdown>()
-  const notes: Note[] = []
+  const notes: NodeNote[] = []
   const statuses: { node: NodeId; status: NodeStatus; atUs: number }[] = []
   const cuts: { link: string; isCut: boolean; atUs: number }[] = []
 

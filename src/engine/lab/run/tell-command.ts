@@ -5,7 +5,7 @@ import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { KnobValue, Lab } from '../definition/lab.ts'
 import { countsHours, formatWholeHours } from '../definition/time-unit.ts'
 import { faultOf } from '../faults/fault-table.ts'
-import { messageWords, type Naming, type Words } from '../faults/link-words.ts'
+import { type FaultWords, messageWords, type Naming } from '../faults/link-words.ts'
 import type { Command } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { displayNameOf, namesOf } from '../naming/names.ts'
@@ -36,7 +36,7 @@ export const isBookkeeping = (lab: Lab, command: Command): boolean =>
   command.verb === 'set' &&
   lab.knobs.some(({ name, key, values }) => name === command.knob && key === null && values.every(changesNothing))
 
-const wordsOf = (command: Command, naming: Naming): Words => {
+const wordsOf = (command: Command, naming: Naming): FaultWords => {
   const { lab, nameOf } = naming
   switch (command.verb) {
     case 'message':

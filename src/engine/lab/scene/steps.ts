@@ -9,12 +9,12 @@ import { tellCommand } from '../run/tell-command.ts'
 import { isImmediate } from '../runner/run-commands.ts'
 
 /** One command of a story, with its time in the run. A key of the lab may stand for several. */
-export interface Step extends Pick<CommandLogEntry, 'command' | 'state' | 'refusal' | 'atUs' | 'events'> {
+export interface StoryStep extends Pick<CommandLogEntry, 'command' | 'state' | 'refusal' | 'atUs' | 'events'> {
   /** The command as it was issued, which is the key press if there is one. */
   readonly issued: ScheduledCommand
 }
 
-export const stepsOf = ({ lab, commandLog }: RunView): readonly Step[] =>
+export const stepsOf = ({ lab, commandLog }: RunView): readonly StoryStep[] =>
   commandLog.flatMap(entry => {
     const { command, parentId } = entry
     if (parentId !== null) return { ...entry, issued: commandLog.find(({ id }) => id === parentId)!.command }
@@ -24,7 +24,7 @@ export const stepsOf = ({ lab, commandLog }: RunView): readonly Step[] =>
       .map(part => ({ ...entry, issued: command, command: { do: part.do, when: command.when } }))
   })
 
-export interface DoneStep extends Step {
+export interface DoneStep extends StoryStep {
   readonly atUs: number
 }
 

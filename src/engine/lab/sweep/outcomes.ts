@@ -28,7 +28,7 @@ export const countsOf = (results: LabSweepResults): SweepCounts => ({
 })
 
 /** `not promised` is an anomaly that the lab does not rule out, and `allowed` is no anomaly at all. */
-export type Standing = 'broken' | 'not promised' | 'allowed'
+export type PromiseStanding = 'broken' | 'not promised' | 'allowed'
 
 interface Outcome {
   readonly name: string
@@ -36,7 +36,7 @@ interface Outcome {
   /** The name or the phrase, for a place that has room for only one. */
   readonly label: string
   readonly share: ProportionOfRuns
-  readonly standing: Standing
+  readonly standing: PromiseStanding
 }
 
 /** The violations and findings that occurred. Violations come first, and then the most frequent findings. */

@@ -16,7 +16,7 @@ import type { Baseline } from '../scene/baseline.ts'
 import { sceneOf, withHostedClients } from '../scene/cast.ts'
 import { isRepairOf } from '../scene/repairs.ts'
 import { unscriptedSelectionOf } from '../scene/selection.ts'
-import type { Step } from '../scene/steps.ts'
+import type { StoryStep } from '../scene/steps.ts'
 import { toldCommandsOf } from '../scene/steps.ts'
 import { storyTemplatesOf } from '../scene/story-templates.ts'
 import { FINDING_SENTENCE_TEMPLATES } from '../story/default-sentences.ts'
@@ -112,13 +112,13 @@ const withoutGuard = (command: ScheduledCommand): ScheduledCommand => {
 }
 
 /** A step also answers to its text without a guard, so that a lab can add one without breaking `without(…)`. */
-const findRemovedSteps = (change: Change, steps: readonly Step[]): readonly Step[] => {
-  const found: Step[] = []
+const findRemovedSteps = (change: Change, steps: readonly StoryStep[]): readonly StoryStep[] => {
+  const found: StoryStep[] = []
   for (const edit of change) {
     if (edit.kind !== 'remove') continue
     const text = formatScheduledCommand(edit.command)
     const left = steps.filter(step => !found.includes(step))
-    const namedBy = (nameOf: (command: ScheduledCommand) => string): readonly Step[] => {
+    const namedBy = (nameOf: (command: ScheduledCommand) => string): readonly StoryStep[] => {
       const whole = left.find(({ issued }) => nameOf(issued) === text)?.issued
       return whole
         ? left.filter(({ issued }) => issued === whole)
@@ -132,13 +132,13 @@ const findRemovedSteps = (change: Change, steps: readonly Step[]): readonly Step
   return found
 }
 
-const hasNewAmount = ({ do: command }: ScheduledCommand, steps: readonly Step[]): boolean =>
+const hasNewAmount = ({ do: command }: ScheduledCommand, steps: readonly StoryStep[]): boolean =>
   command.verb === 'request' &&
   !steps.some(({ command: { do: known } }) => known.verb === 'request' && isSameJson(known.value, command.value))
 
 const outdatedFiguresOf = (
   numbers: readonly ResolvedNumber[],
-  removedSteps: readonly Step[],
+  removedSteps: readonly StoryStep[],
 ): Departures['figures'] => {
   if (numbers.some(({ number }) => number.unit !== 'ms')) return 'all'
   return numbers.length + removedSteps.length > 0 ? 'durations' : null
@@ -164,7 +164,7 @@ const tellRepairBriefly = (repair: ScheduledCommand, commands: readonly Schedule
 const tellMovedSwitch = (
   lab: Lab,
   { do: command }: ScheduledCommand,
-  removedSteps: readonly Step[],
+  removedSteps: readonly StoryStep[],
 ): string | undefined => {
   const step =
     command.verb === 'set' && removedSteps.find(one => formatCommand(one.command.do) === formatCommand(command))
@@ -173,8 +173,8 @@ const tellMovedSwitch = (
 }
 
 interface EditedSteps {
-  readonly steps: readonly Step[]
-  readonly removedSteps: readonly Step[]
+  readonly steps: readonly StoryStep[]
+  readonly removedSteps: readonly StoryStep[]
   readonly additions: readonly ScheduledCommand[]
 }
 
@@ -184,7 +184,7 @@ const keptCommandsOf = (
   { steps, removedSteps, additions }: EditedSteps,
 ): readonly ScheduledCommand[] => {
   const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
-  const isAltered = (step: Step): boolean =>
+  const isAltered = (step: StoryStep): boolean =>
     removedSteps.includes(step) ||
     // Without the clock's jump ahead, its jump back is no longer a repair, and needs a new sentence.
     (step.command.do.verb === 'clock' && removedSteps.some(({ command }) => isRepairOf(command.do, step.command.do))) ||
@@ -211,7 +211,7 @@ const inHindsight = (templates: Lab['story']): Lab['story'] => {
 }
 
 /** `steps` are those of the run without a change. Throws ChangeError. */
-export const applyChange = (baseline: Baseline, steps: readonly Step[], change: Change): ChangedRun => {
+export const applyChange = (baseline: Baseline, steps: readonly StoryStep[], change: Change): ChangedRun => {
   const { lab, seed, question, untilUs } = baseline
   const switches = change.flatMap(edit => (edit.kind === 'switch' ? [[edit.knob, edit.value] as const] : []))
   const settings = { ...baseline.settings, ...Object.fromEntries(switches) }

@@ -1,24 +1,24 @@
 import type { Change } from '../language/change.ts'
-import type { Action, Parameter, Subject } from './offers/offer.ts'
+import type { Parameter, Subject, SubjectAction } from './offers/offer.ts'
 
 /** A change as the learner puts it together. */
 export interface Draft {
   readonly subject: Subject
-  readonly action: Action
+  readonly action: SubjectAction
   /** One for each of the action's parameters. */
   readonly values: readonly number[]
 }
 
-export interface Choice {
+export interface DraftChoice {
   readonly label: string
   readonly draft: Draft
 }
 
 /** One aspect of a change, such as "when", with the values that it can have. */
-export interface Row {
+export interface DraftRow {
   readonly name: string
   readonly text: string
-  readonly choices: readonly Choice[]
+  readonly choices: readonly DraftChoice[]
   /** An index into `choices`. */
   readonly current: number
   readonly parameter?: Parameter
@@ -51,12 +51,12 @@ export const describeDraft = ({ action: { clause, parameters }, values }: Draft)
   )
 
 /** A subject's entries in its verb's list. */
-export const choicesOf = (subject: Subject): readonly Choice[] =>
+export const choicesOf = (subject: Subject): readonly DraftChoice[] =>
   subject.listedActions
     ?.map(action => draftOf(subject, action))
     .map(draft => ({ label: describeDraft(draft), draft })) ?? [{ label: subject.label, draft: draftOf(subject) }]
 
-const actionRow = (draft: Draft): Row => {
+const actionRow = (draft: Draft): DraftRow => {
   const { subject, action } = draft
   const choices = subject.actions.map(other => {
     const next = other === action ? draft : draftOf(subject, other, draft)
@@ -67,7 +67,7 @@ const actionRow = (draft: Draft): Row => {
   return { name: subject.actionRow ?? 'how', text: action.label, choices, current: subject.actions.indexOf(action) }
 }
 
-const parameterRow = (draft: Draft, parameter: Parameter, value: number): Row => {
+const parameterRow = (draft: Draft, parameter: Parameter, value: number): DraftRow => {
   const values = parameter.values.includes(value)
     ? parameter.values
     : [...parameter.values, value].sort((a, b) => a - b)
@@ -76,7 +76,7 @@ const parameterRow = (draft: Draft, parameter: Parameter, value: number): Row =>
 }
 
 /** A number's value comes first, because it is what the learner is after. */
-export const rowsOf = (draft: Draft): readonly Row[] => {
+export const rowsOf = (draft: Draft): readonly DraftRow[] => {
   const { subject, action, values } = draft
   const rows = action.parameters.map((parameter, index) => parameterRow(draft, parameter, values[index]!))
   if (subject.actions.length === 1) return rows

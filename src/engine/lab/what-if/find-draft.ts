@@ -5,7 +5,7 @@ import { sceneOf } from '../scene/cast.ts'
 import { type Draft, draftOf } from './draft.ts'
 import { findNumber } from './numbers.ts'
 import { momentOfStory } from './offers/moments.ts'
-import type { Action, Subject } from './offers/offer.ts'
+import type { Subject, SubjectAction } from './offers/offer.ts'
 import { commandAt, FOR_EVER } from './offers/parameters.ts'
 import { settingAction } from './offers/settings.ts'
 import { visibleStepsOf } from './offers/story-steps.ts'
@@ -82,13 +82,13 @@ export const draftOfUnlistedChange = (before: Replay, change: Change): Draft => 
   if (ofNumber) return ofNumber
   const clause = (): string => change.map(one => clauseOf(before, one)).join(', and ')
   const { when, do: command } = edit?.kind === 'add' && !other ? edit.command : {}
-  const timed: Pick<Action, 'parameters' | 'change'> | undefined =
+  const timed: Pick<SubjectAction, 'parameters' | 'change'> | undefined =
     command && when?.type === 'at'
       ? {
           parameters: [{ ...momentOfStory(before), initial: when.atUs / 1000 }],
           change: ([ms = 0]) => [added(commandAt(ms, command))],
         }
       : undefined
-  const action: Action = { label: '', clause, parameters: [], change: () => change, ...timed }
+  const action: SubjectAction = { label: '', clause, parameters: [], change: () => change, ...timed }
   return draftOf({ label: '', actions: [action] })
 }

@@ -21,7 +21,7 @@ import type { RunView } from '../run/run-view.ts'
 import { formatMoment, tellCommand } from '../run/tell-command.ts'
 import { sceneOf } from '../scene/cast.ts'
 import { areOverlapping, endsFault, targetsOf } from '../scene/repairs.ts'
-import { type DoneStep, doneStepsOf, type Step, stepsOf } from '../scene/steps.ts'
+import { type DoneStep, doneStepsOf, type StoryStep, stepsOf } from '../scene/steps.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
 import { describeOverrides } from './overrides.ts'
@@ -93,7 +93,10 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
 }
 
 /** Requests that wait for the same thing share a sentence. */
-const groupMissedSteps = (steps: readonly Step[], { lab, view }: Replay): readonly (readonly [Step, ...Step[]])[] => [
+const groupMissedSteps = (
+  steps: readonly StoryStep[],
+  { lab, view }: Replay,
+): readonly (readonly [StoryStep, ...StoryStep[]])[] => [
   ...groupBy(steps, step => {
     const { do: command, when } = step.command
     const isWaiting = command.verb === 'request' && when.type === 'when' && !describeCause(step.refusal?.cause, lab)
@@ -101,7 +104,11 @@ const groupMissedSteps = (steps: readonly Step[], { lab, view }: Replay): readon
   }).values(),
 ]
 
-const describeMissedSteps = ([step, ...alike]: readonly [Step, ...Step[]], before: Replay, after: Replay): string => {
+const describeMissedSteps = (
+  [step, ...alike]: readonly [StoryStep, ...StoryStep[]],
+  before: Replay,
+  after: Replay,
+): string => {
   const lab = sceneOf(after.lab, after.view.spec)
   const {
     command: { do: command, when },
@@ -129,15 +136,15 @@ const describeMissedSteps = ([step, ...alike]: readonly [Step, ...Step[]], befor
 }
 
 /** A key may begin by undoing a fault that this story never has. */
-const repairsNothing = ({ command: { do: command }, refusal }: Step, { view, lab }: Replay): boolean => {
+const repairsNothing = ({ command: { do: command }, refusal }: StoryStep, { view, lab }: Replay): boolean => {
   if (refusal?.cause.kind !== 'already' || repairOf(command) !== null) return false
   const own = stepsOf(view).map(step => step.command.do)
   return own.map(formatCommand).includes(formatCommand(command)) && !own.some(fault => endsFault(fault, command, lab))
 }
 
 /** The steps that the change has kept from running, and those of its own that had no effect. */
-export const missedStepsOf = (before: Replay, after: Replay): readonly Step[] => {
-  const isMissed = ({ state }: Step): boolean => state !== 'done'
+export const missedStepsOf = (before: Replay, after: Replay): readonly StoryStep[] => {
+  const isMissed = ({ state }: StoryStep): boolean => state !== 'done'
   const expected = stepsOf(before.view)
     .filter(isMissed)
     .map(({ command }) => formatCommand(command.do))
@@ -273,7 +280,7 @@ export const describeTimeScale = ({ lab }: Replay): readonly string[] =>
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
-  const implies = ({ command: { do: first } }: Step, { command: { do: later } }: Step): boolean =>
+  const implies = ({ command: { do: first } }: StoryStep, { command: { do: later } }: StoryStep): boolean =>
     endsFault(first, later, after.lab) || tellCommand(after.lab, first) === tellCommand(after.lab, later)
   const steps = missedStepsOf(before, after).filter(
     (step, index, all) => !all.slice(0, index).some(earlier => implies(earlier, step)),

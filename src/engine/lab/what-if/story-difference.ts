@@ -4,7 +4,7 @@ import { sum } from '../../kernel/sum.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { trafficOf } from '../reasons/traffic.ts'
-import { doneStepsOf, type Step } from '../scene/steps.ts'
+import { doneStepsOf, type StoryStep } from '../scene/steps.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
 import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
 import { type Replay, storyOf } from './replay.ts'
@@ -80,8 +80,8 @@ const covers = ({ view: { storyEntries, nowUs }, end }: Replay, { atUs }: StoryL
 
 /** The steps of `run` that `other` carries out too. Once a change has split up a key, the two tell them differently. */
 const sharedStepsOf = memoizeWeakly((run: Replay) =>
-  memoizeWeakly((other: Replay): readonly Step[] => {
-    const doneIn = ({ view }: Replay): readonly Step[] =>
+  memoizeWeakly((other: Replay): readonly StoryStep[] => {
+    const doneIn = ({ view }: Replay): readonly StoryStep[] =>
       doneStepsOf(view).filter(({ command }) => command.do.verb !== 'request')
     const known = new Set(doneIn(other).map(({ command }) => formatScheduledCommand(command)))
     return doneIn(run).filter(({ command }) => known.has(formatScheduledCommand(command)))

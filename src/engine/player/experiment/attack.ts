@@ -10,7 +10,7 @@ import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { describeMiss, failedPartsOf, type Reason, reasonsForLoss, remarksOn, verbatim } from '../reasons.ts'
 import type { Verdict } from '../verdict.ts'
 import { amountsTo, runOfAttempt, stepsOfAttempt } from './attempt.ts'
-import type { Plan, Scene } from './plan.ts'
+import type { ExperimentPlan, Scene } from './plan.ts'
 
 export const WAY_BACK = 'Press u to undo, or ! to start again.'
 
@@ -43,7 +43,13 @@ const resultOf = ({ parts }: Goal, run: RunView): string =>
   ])
 
 /** Whether the learner repeated an author's wrong attempt. Timing can change the result, so that must match too. */
-const isRepeatOf = (attempt: WrongAttempt, scene: Scene, goal: Goal, { acts }: Plan, run: RunView): boolean => {
+const isRepeatOf = (
+  attempt: WrongAttempt,
+  scene: Scene,
+  goal: Goal,
+  { acts }: ExperimentPlan,
+  run: RunView,
+): boolean => {
   const steps = stepsOfAttempt(scene, attempt)
   // Drops are left out of the order, because they can be chosen before or after their message is sent.
   const others = steps.filter(({ command }) => command.verb !== 'message')
@@ -60,7 +66,7 @@ const withWayBack = ({ text, advises }: Pick<Reason, 'text' | 'advises'>): strin
   advises ? text : `${text} ${WAY_BACK}`
 
 /** The goal's explanation describes the run at the win, so it is no longer shown after a further action. */
-export const verdictOnWin = ({ id, successExplanation }: Goal, { acts }: Plan, run: RunView): Verdict => {
+export const verdictOnWin = ({ id, successExplanation }: Goal, { acts }: ExperimentPlan, run: RunView): Verdict => {
   const wonUs = run.goals[id]?.atUs ?? run.nowUs
   const hasMovedOn = acts.some(({ atUs }) => wonUs < atUs && atUs <= run.nowUs)
   return { kind: 'solved', text: hasMovedOn ? 'You reached the goal earlier in this run.' : (successExplanation ?? '') }
@@ -74,7 +80,7 @@ const verdictOnLoss = (goal: Goal, run: RunView, reasons: readonly Reason[]): Ve
 })
 
 /** While the run plays, only a win or a certain loss is told. */
-const verdictUnderWay = (goal: Goal, plan: Plan, run: RunView): Verdict => {
+const verdictUnderWay = (goal: Goal, plan: ExperimentPlan, run: RunView): Verdict => {
   if (isGoalReached(goal, run)) return verdictOnWin(goal, plan, run)
   const causes = reasonsForLoss(goal, run, false)
   const isLost = causes.length > 0 || whyGoalIsUnreachable(goal, run) !== null
@@ -82,7 +88,7 @@ const verdictUnderWay = (goal: Goal, plan: Plan, run: RunView): Verdict => {
 }
 
 /** In order of precedence: a win, a loss, the author's remark, and the first step that is unmet. */
-const verdictAtRest = (written: Goal, scene: Scene, plan: Plan, run: RunView): Verdict => {
+const verdictAtRest = (written: Goal, scene: Scene, plan: ExperimentPlan, run: RunView): Verdict => {
   const goal = goalAtRest(written)
   if (isGoalReached(goal, run)) return verdictOnWin(goal, plan, run)
   const isWholeTry = plan.acts.length >= stepsOfAttempt(scene, goal.solution).length
@@ -101,5 +107,5 @@ const verdictAtRest = (written: Goal, scene: Scene, plan: Plan, run: RunView): V
 }
 
 /** `scene` must have a goal. */
-export const verdictOnAttack = (scene: Scene, plan: Plan, run: RunView, isAtRest: boolean): Verdict =>
+export const verdictOnAttack = (scene: Scene, plan: ExperimentPlan, run: RunView, isAtRest: boolean): Verdict =>
   isAtRest ? verdictAtRest(scene.goal!, scene, plan, run) : verdictUnderWay(scene.goal!, plan, run)

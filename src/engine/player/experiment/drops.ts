@@ -16,10 +16,10 @@ import { formatMoment } from '../../lab/run/tell-command.ts'
 import type { PlayedStory } from '../../lab/scene/baseline.ts'
 import { type Party, partiesOf } from '../../lab/scene/cast.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
-import type { Offer } from './faults.ts'
+import type { OfferedFault } from './faults.ts'
 import { type Outlook, repairsReplica } from './rest.ts'
 
-export interface Drop extends Offer {
+export interface Drop extends OfferedFault {
   /** The message's id in this run, or the kind of which the next one is meant. */
   readonly selector: MessageSelector
   /**

@@ -15,10 +15,10 @@ import { leadersOf, machinesOf, type Party, partiesOf, sceneOf, withHostedClient
 import { type Cut, doneCommandsOf, keyOfCut, linksOfCut, possibleCutsOf, sidesInWords } from '../../lab/scene/cuts.ts'
 import { targetsOf } from '../../lab/scene/repairs.ts'
 import { isInEffect, resetsImpairedLink } from '../refusals.ts'
-import type { Act, Plan, TimedAct } from './plan.ts'
+import type { Act, ExperimentPlan, TimedAct } from './plan.ts'
 
 /** A row of a fault list. */
-export interface Offer {
+export interface OfferedFault {
   readonly row: string
   /** The key that chooses the row. By default it is one more than that of the row before. */
   readonly digit?: number
@@ -31,7 +31,7 @@ export interface Offer {
   readonly move?: string
 }
 
-const offerOf = (kind: Act['kind'], label: string, ...commands: readonly Command[]): Offer => ({
+const offerOf = (kind: Act['kind'], label: string, ...commands: readonly Command[]): OfferedFault => ({
   row: label,
   act: { kind, label, commands },
 })
@@ -39,7 +39,7 @@ const offerOf = (kind: Act['kind'], label: string, ...commands: readonly Command
 const onMachine = (run: RunView, command: Command): Command =>
   withHostedClients(sceneOf(run.lab, run.spec), { do: command, when: { type: 'soon' } }).do
 
-const cureOffer = (run: RunView, { name }: Party, commands: readonly Command[]): Offer =>
+const cureOffer = (run: RunView, { name }: Party, commands: readonly Command[]): OfferedFault =>
   offerOf(
     'repair',
     joinWithAnd(commands.map(command => describeCommand(run.lab, command, name))),
@@ -54,7 +54,7 @@ const isSpare = (node: string, { view, baseline }: PlayedStory, run: RunView): b
   [...view.contacts, ...run.contacts].every(({ from, to }) => from !== node && to !== node)
 
 /** `rehearsal` tells who takes part, and `run` stands at the moment at which the fault would strike. */
-export const killsOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[] =>
+export const killsOf = (rehearsal: PlayedStory, run: RunView): readonly OfferedFault[] =>
   machinesOf(rehearsal)
     .filter(({ ids }) => !isSpare(ids[0]!, rehearsal, run))
     .map(party => {
@@ -77,7 +77,7 @@ export const killsOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[] 
     })
 
 /** The rows that follow the kills in the sandbox. A frozen machine forgets nothing, and `h` wakes it. */
-export const freezesOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[] =>
+export const freezesOf = (rehearsal: PlayedStory, run: RunView): readonly OfferedFault[] =>
   machinesOf(rehearsal)
     .filter(({ ids }) => ids.every(id => run.servers.includes(id) && run.status(id) === 'up'))
     .map(({ name, ids }) => ({
@@ -95,7 +95,7 @@ const presentCutsOf = (run: RunView): readonly Cut[] => {
 }
 
 /** Heals one partition, and cuts any overlapping ones again, so that a shared link stays cut until all have healed. */
-const healOf = (cut: Cut, run: RunView): Offer => {
+const healOf = (cut: Cut, run: RunView): OfferedFault => {
   const [first, second] = sidesInWords(cut, run)
   const links = linksOfCut(cut, run).map(String)
   const overlapping = presentCutsOf(run).filter(other => {
@@ -111,12 +111,12 @@ const healOf = (cut: Cut, run: RunView): Offer => {
   )
 }
 
-export const cutsOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[] =>
+export const cutsOf = (rehearsal: PlayedStory, run: RunView): readonly OfferedFault[] =>
   possibleCutsOf(rehearsal, run)
     .filter(({ cut }) => !cut.sides.some(side => side.every(node => isSpare(node, rehearsal, run))))
     .map(({ label, cut }) => (isWhollyCut(cut, run) ? healOf(cut, run) : offerOf('fault', label, cut)))
 
-const networkRepairsOf = (run: RunView): readonly Offer[] => {
+const networkRepairsOf = (run: RunView): readonly OfferedFault[] => {
   const nodes = [...run.servers, ...run.clients]
   const cuts = presentCutsOf(run)
   const known = new Set(cuts.flatMap(cut => linksOfCut(cut, run)).map(String))
@@ -129,7 +129,7 @@ const networkRepairsOf = (run: RunView): readonly Offer[] => {
 const HEAL_ALL: Command = { verb: 'heal', sides: [], oneWay: false }
 const RELEASE_ALL: Command = { verb: 'message', do: 'release', selector: { which: 'all' } }
 
-const machineRepairsOf = (party: Party, run: RunView): readonly Offer[] => {
+const machineRepairsOf = (party: Party, run: RunView): readonly OfferedFault[] => {
   const { name, ids: nodes } = party
   const states = nodes.flatMap(id => run.world.nodes[id] ?? [])
   return [
@@ -149,7 +149,7 @@ const machineRepairsOf = (party: Party, run: RunView): readonly Offer[] => {
 }
 
 /** One row for each present fault, including the story's own. If there are several, a first row repairs them all. */
-export const repairsOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[] => {
+export const repairsOf = (rehearsal: PlayedStory, run: RunView): readonly OfferedFault[] => {
   const hosted = [...run.lab.clientByHost.values()]
   const resets = doneCommandsOf(run)
     .flatMap(command => (command.verb === 'link' ? repairOf(command)! : []))
@@ -179,7 +179,7 @@ export const repairsOf = (rehearsal: PlayedStory, run: RunView): readonly Offer[
 }
 
 /** The learner's kills and cuts that have not been repaired. */
-export const lastingFaultsOf = ({ acts }: Plan, run: RunView): readonly TimedAct[] => {
+export const lastingFaultsOf = ({ acts }: ExperimentPlan, run: RunView): readonly TimedAct[] => {
   const lasts = (command: Command): boolean =>
     command.verb === 'cut'
       ? isWhollyCut(command, run)

@@ -10,7 +10,7 @@ import type { RunView } from '../../lab/run/run-view.ts'
 import { isImmediate } from '../../lab/runner/run-commands.ts'
 import { keyOfCut, linksOfCut } from '../../lab/scene/cuts.ts'
 import { targetsOf } from '../../lab/scene/repairs.ts'
-import type { Offer } from './faults.ts'
+import type { OfferedFault } from './faults.ts'
 
 const holdsOnSending = (condition: Condition): boolean =>
   condition.type === 'any'
@@ -45,7 +45,7 @@ export const healedBy = ({ sides, oneWay }: Extract<Command, { readonly verb: 'h
   return `${links.filter(([from, to]) => run.isCut(from, to)).toSorted()}`
 }
 
-const doesSame = ({ act: { commands }, messages }: Offer, fault: Command, run: RunView): boolean => {
+const doesSame = ({ act: { commands }, messages }: OfferedFault, fault: Command, run: RunView): boolean => {
   const [own] = commands
   if (commands.length !== 1 || own?.verb !== fault.verb) return false
   if (fault.verb === 'message') return messages?.every(one => matchesMessage(fault.selector, one, run)) ?? false
@@ -55,7 +55,7 @@ const doesSame = ({ act: { commands }, messages }: Offer, fault: Command, run: R
   return (fault.verb === 'crash' || fault.verb === 'restart') && machinesOf(own, run) === machinesOf(fault, run)
 }
 
-const rowsOfKey = (offers: readonly Offer[], key: string, run: RunView): readonly Offer[] => {
+const rowsOfKey = (offers: readonly OfferedFault[], key: string, run: RunView): readonly OfferedFault[] => {
   const fault = faultOfKey(run.lab, key)
   const rows = fault ? offers.filter(offer => doesSame(offer, fault, run)) : []
   // A key that drops on any of several links does more than any one row, so no row stands for it.
@@ -63,7 +63,11 @@ const rowsOfKey = (offers: readonly Offer[], key: string, run: RunView): readonl
 }
 
 /** Gives each row that amounts to one of the `keys` its `move`. Where two keys do the same, the earlier one gets it. */
-export const withMoves = (offers: readonly Offer[], keys: readonly string[], run: RunView): readonly Offer[] => {
+export const withMoves = (
+  offers: readonly OfferedFault[],
+  keys: readonly string[],
+  run: RunView,
+): readonly OfferedFault[] => {
   const rows = keys.map(key => rowsOfKey(offers, key, run))
   return offers.map(offer => {
     const move = keys[rows.findIndex(ofKey => ofKey.includes(offer))]
@@ -72,7 +76,7 @@ export const withMoves = (offers: readonly Offer[], keys: readonly string[], run
 }
 
 /** The row that makes the move now or, while its fault lasts, the one that repairs it. -1 if there is neither. */
-export const indexOfMove = (offers: readonly Offer[], key: string, run: RunView): number => {
+export const indexOfMove = (offers: readonly OfferedFault[], key: string, run: RunView): number => {
   const index = offers.findIndex(({ move, sentUs }) => move === key && sentUs === undefined)
   const fault = faultOfKey(run.lab, key)
   const repair = fault && repairOf(fault)

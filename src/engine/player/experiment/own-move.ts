@@ -7,7 +7,7 @@ import type { RunView } from '../../lab/run/run-view.ts'
 import { isImmediate } from '../../lab/runner/run-commands.ts'
 import { whyMoveIsRefused } from '../refusals.ts'
 import { amountsTo } from './attempt.ts'
-import type { Offer } from './faults.ts'
+import type { OfferedFault } from './faults.ts'
 import { healedBy } from './move-rows.ts'
 import { type Act, moveOf } from './plan.ts'
 
@@ -46,7 +46,7 @@ const effectOf = (command: Command | undefined, run: RunView): Command | undefin
     ? { ...command, nodes: resolveNodeSetLeniently(command.nodes, run).filter(id => run.status(id) === 'down') }
     : command
 
-const rowOfKey = (offers: readonly Offer[], binding: LabKeyBinding, run: RunView): Offer | undefined => {
+const rowOfKey = (offers: readonly OfferedFault[], binding: LabKeyBinding, run: RunView): OfferedFault | undefined => {
   const only = effectOf(onlyCommandOf(binding), run)
   return offers.find(
     ({ act, move, sentUs }) =>
@@ -56,7 +56,11 @@ const rowOfKey = (offers: readonly Offer[], binding: LabKeyBinding, run: RunView
 }
 
 /** Adds a row for each of the lab's faults that no row stands for, such as a reboot, while it can do anything. */
-export const withOwnFaults = (offers: readonly Offer[], keys: readonly string[], run: RunView): readonly Offer[] => {
+export const withOwnFaults = (
+  offers: readonly OfferedFault[],
+  keys: readonly string[],
+  run: RunView,
+): readonly OfferedFault[] => {
   const missing = run.lab.keys.filter(binding => {
     const losesDisk = binding.commands.some(({ do: command }) => command.verb === 'restart' && command.disk === 'lost')
     // If only one thing is broken, `h` repairs it without a list.
@@ -73,14 +77,18 @@ export const withOwnFaults = (offers: readonly Offer[], keys: readonly string[],
   ]
 }
 
-const isRowOfMachine = ({ act: { commands } }: Offer): boolean =>
+const isRowOfMachine = ({ act: { commands } }: OfferedFault): boolean =>
   commands.every(command => command.verb === 'crash' || (command.verb === 'cut' && command.sides.length === 1))
 
 /**
  * Puts a key of the lab, such as "kill the leader", at the top of a list, for as long as it can do anything. The
  * machines keep their digits, so the key gets 0 unless it is the first row anyway.
  */
-export const withOwnMoveFirst = (offers: readonly Offer[], key: string, run: RunView): readonly Offer[] => {
+export const withOwnMoveFirst = (
+  offers: readonly OfferedFault[],
+  key: string,
+  run: RunView,
+): readonly OfferedFault[] => {
   const binding = labKeyBindingOf(run.lab, { verb: 'key', key })
   if (binding?.faultLetter !== key || !canAct(binding, run)) return offers
   const same = rowOfKey(offers, binding, run)

@@ -45,7 +45,7 @@ export interface TimedAct extends Act {
   readonly timing?: CommandTiming
 }
 
-export interface Plan {
+export interface ExperimentPlan {
   readonly settings: KnobSettings
   /** In the order in which the learner chose them, which need not be that of time. */
   readonly acts: readonly TimedAct[]
@@ -81,7 +81,7 @@ export const moveOf = ({ keys, knobs }: Lab, key: string): Act => ({
   turnsKnob: !keys.some(({ letter }) => letter === key),
 })
 
-export const planOfPage = ({ lab, moves, initialSettings }: LabSession): Plan => ({
+export const planOfPage = ({ lab, moves, initialSettings }: LabSession): ExperimentPlan => ({
   settings: initialSettings,
   acts: moves.flatMap(({ command, atUs }) =>
     command.do.verb === 'key' ? { ...moveOf(lab, command.do.key), atUs, timing: command.when } : [],
@@ -120,7 +120,7 @@ const withSentence = (lab: Lab, command: ScheduledCommand): ScheduledCommand =>
 
 const commandsOfStory = memoizeWeakly(({ lab, commands }: Baseline) => commands.map(one => withSentence(lab, one)))
 
-const scriptOf = (baseline: Baseline, { acts }: Plan): readonly ScheduledCommand[] => [
+const scriptOf = (baseline: Baseline, { acts }: ExperimentPlan): readonly ScheduledCommand[] => [
   ...acts.filter(({ comesFirst }) => comesFirst).flatMap(commandsOfAct),
   ...commandsOfStory(baseline),
   ...acts.filter(({ comesFirst }) => !comesFirst).flatMap(commandsOfAct),
@@ -160,14 +160,14 @@ const labWith = memoizeLast(
  * The experiment's lab has the machines of the page's lab, but its own sentences and pictures, and only the scene's
  * goal. It stays the same object until the learner turns a switch or does a new kind of thing.
  */
-const labOf = (scene: Scene, { acts, settings }: Plan): Lab => {
+const labOf = (scene: Scene, { acts, settings }: ExperimentPlan): Lab => {
   const own = acts.filter(({ kind }) => kind !== 'move')
   const parts = own.flatMap(({ commands }) => partsOf(scene.baseline.lab, commands))
   const hasRepair = own.some(({ kind }) => kind === 'repair')
   return labWith(scene, settings, hasRepair, ...new Set(parts.map(verbOf)))
 }
 
-export const startSession = (scene: Scene, plan: Plan): LabSession =>
+export const startSession = (scene: Scene, plan: ExperimentPlan): LabSession =>
   LabSession.create(
     labOf(scene, plan),
     { seed: scene.baseline.seed, settings: plan.settings, commands: scriptOf(scene.baseline, plan) },
@@ -175,11 +175,11 @@ export const startSession = (scene: Scene, plan: Plan): LabSession =>
   )
 
 /** The run that `startSession` gives, at an unspecified time. It reuses `earlier` if the plan only adds actions. */
-export const resumeSession = (scene: Scene, plan: Plan, earlier: LabSession): LabSession =>
+export const resumeSession = (scene: Scene, plan: ExperimentPlan, earlier: LabSession): LabSession =>
   (earlier.lab === labOf(scene, plan) && earlier.resumeWith(scriptOf(scene.baseline, plan))) ||
   startSession(scene, plan)
 
-export const runCodeOf = ({ baseline }: Scene, plan: Plan, atUs: number, endUs: number): string =>
+export const runCodeOf = ({ baseline }: Scene, plan: ExperimentPlan, atUs: number, endUs: number): string =>
   formatRunCode(baseline.lab, {
     seed: baseline.seed,
     settings: plan.settings,
@@ -189,7 +189,7 @@ export const runCodeOf = ({ baseline }: Scene, plan: Plan, atUs: number, endUs: 
   })
 
 /** The experiment as the story of a what-if. */
-export const baselineOfPlan = (scene: Scene, plan: Plan, endUs: number): Baseline => {
+export const baselineOfPlan = (scene: Scene, plan: ExperimentPlan, endUs: number): Baseline => {
   const { baseline } = scene
   const { departures } = labOf(scene, plan)
   return {
@@ -204,7 +204,7 @@ export const baselineOfPlan = (scene: Scene, plan: Plan, endUs: number): Baselin
 }
 
 /** A request starts 1 µs later, or the checkers would treat it as concurrent with the latest event. */
-export const withAct = ({ baseline }: Scene, plan: Plan, act: Act, nowUs: number): Plan => {
+export const withAct = ({ baseline }: Scene, plan: ExperimentPlan, act: Act, nowUs: number): ExperimentPlan => {
   const atUs = act.kind === 'request' || act.kind === 'move' ? nowUs + 1 : nowUs
   const opensStory =
     act.kind !== 'repair' &&

@@ -11,12 +11,12 @@ import type { TraceEffect } from '../../kernel/trace.ts'
 import { LEADERSHIP_NOTES, NOTE_TEXTS, TAKEOVER_NOTES } from '../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../lab/definition/has-workload.ts'
 import { earliestUsOf } from '../../lab/language/command.ts'
-import { type Flight, indexTraffic, type Note, type Traffic } from '../../lab/reasons/traffic.ts'
+import { type Flight, indexTraffic, type NodeNote, type Traffic } from '../../lab/reasons/traffic.ts'
 import { templateIn } from '../../lab/run/narrate-run.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { leadersOf } from '../../lab/scene/cast.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { logEntryOf, type Plan, type Scene } from './plan.ts'
+import { type ExperimentPlan, logEntryOf, type Scene } from './plan.ts'
 
 /** An experiment keeps every event, so this limit bounds its memory. */
 const MAX_EVENTS = 100_000
@@ -113,7 +113,7 @@ const endOfWorkUs = ({ view, notesOf, flights }: Traffic): number => {
  * node that is cut off. Nor does what the lab leaves untold, or what a client notes about its own request.
  */
 const lastNewsUs = ({ notes, view, lab }: Traffic, fromUs: number): number => {
-  const isOfOwnRequest = ({ node, data }: Note): boolean => parseRequestId(`${data.op}`)?.client === node
+  const isOfOwnRequest = ({ node, data }: NodeNote): boolean => parseRequestId(`${data.op}`)?.client === node
   const facts = [
     ...notes
       .filter(
@@ -177,7 +177,7 @@ export const repairsReplica = ({ info, handled }: Flight): boolean =>
   Boolean(handled?.effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.applied))
 
 /** When the run stops for a win. Null if the latest action comes after the win, because that stop is in the past. */
-const winUsOf = ({ goal, sandbox }: Scene, { acts }: Plan, ahead: RunView): number | null => {
+const winUsOf = ({ goal, sandbox }: Scene, { acts }: ExperimentPlan, ahead: RunView): number | null => {
   const win = goal && (goal.takesFaults || sandbox) ? ahead.goals[goal.id] : undefined
   const act = acts.at(-1)
   if (win === undefined || act === undefined) return sandbox && win ? win.atUs : null
@@ -187,7 +187,7 @@ const winUsOf = ({ goal, sandbox }: Scene, { acts }: Plan, ahead: RunView): numb
 
 /** A crowd's requests never end, so a run with a crowd stops early only between a fault and its failover. */
 function* earlyStopOf(
-  { acts }: Plan,
+  { acts }: ExperimentPlan,
   ahead: LabSession,
   traffic: Traffic,
   lastActUs: number,
@@ -220,7 +220,7 @@ function* earlyStopOf(
 }
 
 /** The result does not depend on where `session` stands. */
-export function* lookAhead(scene: Scene, plan: Plan, session: LabSession): Sliced<Outlook> {
+export function* lookAhead(scene: Scene, plan: ExperimentPlan, session: LabSession): Sliced<Outlook> {
   const { baseline } = scene
   const { acts, waitsUntilUs } = plan
   const lastActUs = latest([baseline.setupEndUs, ...acts.map(({ atUs }) => atUs)])

@@ -13,7 +13,7 @@ import { describeMiss, reasonsForLoss, remarksOn } from '../reasons.ts'
 import type { Verdict } from '../verdict.ts'
 import { verdictOnWin, WAY_BACK } from './attack.ts'
 import { amountsTo } from './attempt.ts'
-import type { Act, Plan, TimedAct } from './plan.ts'
+import type { Act, ExperimentPlan, TimedAct } from './plan.ts'
 
 /** The keys of the author's solution, without those that turn a knob. */
 export const solutionKeysOf = ({ solution }: Goal, { keys }: Lab): readonly string[] =>
@@ -54,7 +54,7 @@ const describeWrongKnob = ({ requiredSettings }: Goal, { lab, settings }: RunVie
 }
 
 /** `ahead` is the run some time later, if the learner does nothing more. */
-export const verdictOnTask = (goal: Goal, plan: Plan, run: RunView, ahead: RunView | undefined): Verdict => {
+export const verdictOnTask = (goal: Goal, plan: ExperimentPlan, run: RunView, ahead: RunView | undefined): Verdict => {
   const acts = plan.acts.filter(({ atUs }) => atUs <= run.nowUs).toSorted((a, b) => a.atUs - b.atUs)
   if (isGoalReached(goal, run)) return verdictOnWin(goal, plan, run)
   if (whyGoalIsUnreachable(goal, run) !== null) {

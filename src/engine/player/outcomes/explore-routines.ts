@@ -2,10 +2,10 @@ import type { Sliced } from '../../kernel/sliced.ts'
 import { everyTrial, isStepKept, openSituationOf, type Trial } from '../../lab/tasks/trial.ts'
 import { digitsOfRoutine, verdictOnCase } from '../routine-verdict.ts'
 import type { ExplorationOptions } from './explore-moves.ts'
-import type { Exploration, Outcome } from './outcome.ts'
+import type { Exploration, PageOutcome } from './outcome.ts'
 
 /** A routine can fail in several cases, and the learner can watch each of them. */
-const outcomesOf = (trial: Trial): readonly Outcome[] => {
+const outcomesOf = (trial: Trial): readonly PageOutcome[] => {
   const keys = digitsOfRoutine(trial)
   const steps = trial.goal.parts.map(part => ({
     description: part.description,
@@ -21,7 +21,7 @@ const outcomesOf = (trial: Trial): readonly Outcome[] => {
 
 /** Every routine that has a verdict, the shortest first, as far as the limit allows. */
 export function* exploreRoutines(start: Trial, { limit }: ExplorationOptions): Sliced<Exploration> {
-  const outcomes: Outcome[] = []
+  const outcomes: PageOutcome[] = []
   let [count, steps] = [0, 0]
   for (const trial of everyTrial(start)) {
     steps = trial.routine.length

@@ -7,7 +7,7 @@ import { failedIndexesOf, tryDays, verdictOnDays } from '../days.ts'
 import { type Game, WAIT } from '../game.ts'
 import { isAtFinalMoment } from '../playback.ts'
 import { pathAt, Search } from '../search.ts'
-import { type Exploration, type Outcome, type OutcomeProblem, outcomeOf } from './outcome.ts'
+import { type Exploration, type OutcomeProblem, outcomeOf, type PageOutcome } from './outcome.ts'
 
 /** One outcome for each failed day, or one for the win. */
 function* exploreDays(game: Game, puzzle: Puzzle, settings: KnobSettings): Sliced<Omit<Exploration, 'coverage'>> {
@@ -15,7 +15,7 @@ function* exploreDays(game: Game, puzzle: Puzzle, settings: KnobSettings): Slice
   const keys = [...pressesBetween(game.controls.switches, initialSettings, settings), WAIT]
   const days = yield* tryDays(lab, puzzle, settings)
   const failedIndexes = failedIndexesOf(days)
-  const outcomes = (failedIndexes.length === 0 ? [0] : failedIndexes).map((index, nth): Outcome => {
+  const outcomes = (failedIndexes.length === 0 ? [0] : failedIndexes).map((index, nth): PageOutcome => {
     const { failed } = days[index]!
     return {
       keys: nth === 0 ? keys : [...keys, `${index + 1}`],
@@ -47,7 +47,7 @@ function* exploreRun(game: Game, settings: KnobSettings): Sliced<Omit<Exploratio
 
 /** Plays every setting of a page that has no moves. */
 export function* exploreSettings(game: Game): Sliced<Exploration> {
-  const outcomes: Outcome[] = []
+  const outcomes: PageOutcome[] = []
   const problems: OutcomeProblem[] = []
   for (const settings of everySettingOf(game.controls.switches)) {
     const found = yield* game.puzzle?.kind === 'hold'

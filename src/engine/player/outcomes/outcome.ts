@@ -7,7 +7,7 @@ import { keysOf, type Path } from '../search.ts'
 import { type Verdict, verdictOf } from '../verdict.ts'
 
 /** A position that a learner can reach, as far as an author has to know it. */
-export interface Outcome {
+export interface PageOutcome {
   /** As the learner presses them. */
   readonly keys: readonly string[]
   /** Those of the page's switches. */
@@ -26,11 +26,11 @@ export const PROBLEM_DESCRIPTIONS = {
 
 export interface OutcomeProblem {
   readonly kind: keyof typeof PROBLEM_DESCRIPTIONS
-  readonly outcome: Outcome
+  readonly outcome: PageOutcome
 }
 
 export interface Exploration {
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly PageOutcome[]
   readonly problems: readonly OutcomeProblem[]
   /** Null on a page without moves, where every setting is tried. */
   readonly coverage: {
@@ -42,7 +42,7 @@ export interface Exploration {
   } | null
 }
 
-export const outcomeOf = (game: Game, path: Path): Outcome => {
+export const outcomeOf = (game: Game, path: Path): PageOutcome => {
   const { session } = path.run
   const findings = (): readonly string[] => [...new Set(session.findings.map(({ name }) => name))].sort()
   return {
@@ -55,10 +55,11 @@ export const outcomeOf = (game: Game, path: Path): Outcome => {
   }
 }
 
-export const isUnexplainedLoss = ({ verdict }: Outcome): boolean => verdict.kind === 'lost' && !verdict.reasons?.length
+export const isUnexplainedLoss = ({ verdict }: PageOutcome): boolean =>
+  verdict.kind === 'lost' && !verdict.reasons?.length
 
 /** Outcomes with the same key get the same words and ticks. */
-export const groupKeyOf = ({ verdict, steps }: Outcome): string =>
+export const groupKeyOf = ({ verdict, steps }: PageOutcome): string =>
   JSON.stringify([
     verdict.kind,
     verdict.reasons?.[0]?.template,

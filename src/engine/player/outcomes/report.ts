@@ -5,13 +5,13 @@ import type { Game } from '../game.ts'
 import type { Standing } from '../verdict.ts'
 import { type ExplorationOptions, exploreMoves } from './explore-moves.ts'
 import { exploreSettings } from './explore-settings.ts'
-import { type Exploration, groupKeyOf, isUnexplainedLoss, type Outcome, type OutcomeProblem } from './outcome.ts'
+import { type Exploration, groupKeyOf, isUnexplainedLoss, type OutcomeProblem, type PageOutcome } from './outcome.ts'
 
 export const DEFAULT_EXPLORATION: ExplorationOptions = { limit: 2500, seed: 1 }
 
 export interface OutcomeReport extends Pick<Exploration, 'coverage'> {
   /** Wins come first, and within a group the shortest keys. */
-  readonly groups: readonly (readonly [Outcome, ...Outcome[]])[]
+  readonly groups: readonly (readonly [PageOutcome, ...PageOutcome[]])[]
   /** Those of one kind and one group are reported together. */
   readonly problems: readonly { readonly kind: OutcomeProblem['kind']; readonly keys: readonly string[] }[]
   /** The author's rules and reasons that applied nowhere. */
@@ -20,7 +20,7 @@ export interface OutcomeReport extends Pick<Exploration, 'coverage'> {
 
 const ORDER: readonly Standing[] = ['solved', 'lost', 'open', 'waiting']
 
-const compare = (a: Outcome, b: Outcome): number =>
+const compare = (a: PageOutcome, b: PageOutcome): number =>
   ORDER.indexOf(a.verdict.kind) - ORDER.indexOf(b.verdict.kind) || a.keys.length - b.keys.length
 
 const textsOf = ({ deadEnds, parts, remarks }: Goal): readonly string[] => [

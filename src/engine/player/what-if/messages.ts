@@ -6,7 +6,7 @@ import { type Command, RUN_START } from '../../lab/language/command.ts'
 import { type MessageSelector, matchesMessage } from '../../lab/language/message-selector.ts'
 import { trafficOf } from '../../lab/reasons/traffic.ts'
 import { momentToStrike } from '../../lab/what-if/offers/moments.ts'
-import type { Action, Subject } from '../../lab/what-if/offers/offer.ts'
+import type { Subject, SubjectAction } from '../../lab/what-if/offers/offer.ts'
 import { amountParameter, typicalMsOf } from '../../lab/what-if/offers/parameters.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
 import { type Drop, dropsOf } from '../experiment/drops.ts'
@@ -35,13 +35,13 @@ const subjectOf = (before: Replay, { row, selector }: Drop): Subject => {
   const delay = amountParameter('by', timeUnitOf(lab), typicalMsOf(before))
   const isStruck = (message: MessageRecord): boolean => matchesMessage(selector, message, view)
   const moment = 'id' in selector ? [] : [momentToStrike(before, isStruck)]
-  const actionOf = (label: string, fate: Fate): Action => ({
+  const actionOf = (label: string, fate: Fate): SubjectAction => ({
     label,
     parameters: moment,
     clause: () => `${row} ${label}`,
     change: ([fromMs]) => [whenSent(selector, fate, fromMs)],
   })
-  const late: Action = {
+  const late: SubjectAction = {
     label: 'is late',
     parameters: [delay, ...moment],
     clause: ([time]) => `${row} is ${time} late`,

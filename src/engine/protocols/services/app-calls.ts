@@ -34,7 +34,7 @@ import { advanceListStep, isListStep, noteStock } from './app-lists.ts'
 import { contentOf, idempotencyKeyOf, membersOf } from './app-messages.ts'
 import type { AppStep } from './app-options.ts'
 import type { Instruction } from './app-program.ts'
-import type { JobContext, Outcome, Task } from './app-state.ts'
+import type { JobContext, StepOutcome, Task } from './app-state.ts'
 import { abortedIndexOf, type Handover, valueBefore } from './app-state.ts'
 import { recordReadAnswer } from './nearest-reads.ts'
 
@@ -55,7 +55,7 @@ const forgetCalls = ({ memory }: JobContext, task: Task): void => {
 const cancelTimer = (context: JobContext, instruction: Pick<Instruction, 'id'>, { phase }: Task): void =>
   context.out.cancelTimer(`${phase.is === 'calling' ? 'timeout' : 'pause'}:${taskNameOf(context, instruction)}`)
 
-const end = (context: JobContext, instruction: Instruction, task: Task, outcome: Outcome): Outcome => {
+const end = (context: JobContext, instruction: Instruction, task: Task, outcome: StepOutcome): StepOutcome => {
   forgetCalls(context, task)
   delete context.job.tasks[instruction.id]
   return outcome
@@ -91,7 +91,7 @@ const call = (context: JobContext, instruction: Instruction, task: Task, to: Nod
   return null
 }
 
-const beginTry = (context: JobContext, instruction: Instruction, task: Task): Outcome | null => {
+const beginTry = (context: JobContext, instruction: Instruction, task: Task): StepOutcome | null => {
   const { memory, job, now, out } = context
   const caller = callerFor(memory, instruction.step)
   const { undoes, name } = instruction.step
@@ -108,7 +108,7 @@ const beginTry = (context: JobContext, instruction: Instruction, task: Task): Ou
   return call(context, instruction, task, to)
 }
 
-const retryOrFail = (context: JobContext, instruction: Instruction, task: Task, failed: NodeId): Outcome | null => {
+const retryOrFail = (context: JobContext, instruction: Instruction, task: Task, failed: NodeId): StepOutcome | null => {
   const { memory, out } = context
   const caller = callerFor(memory, instruction.step)
   const { dependency } = caller
@@ -129,7 +129,7 @@ const retryAfterError = (
   instruction: Instruction,
   task: Task,
   { to, generation }: InFlightAttempt,
-): Outcome | null => {
+): StepOutcome | null => {
   const { step } = instruction
   recordCallOutcome(callerFor(context.memory, step), generation, step.breaker ? 'timed-out' : 'replied', context.now)
   return retryOrFail(context, instruction, task, to)
@@ -142,7 +142,7 @@ const askElsewhere = (
   task: Task,
   sent: InFlightAttempt,
   result: CallReply['result'],
-): Outcome | null => {
+): StepOutcome | null => {
   const { memory, now, out } = context
   const { step } = instruction
   const asked = sent.to
@@ -171,7 +171,7 @@ const askElsewhere = (
   return retryAfterError(context, instruction, task, sent)
 }
 
-export const beginTask = (context: JobContext, instruction: Instruction): Outcome | null => {
+export const beginTask = (context: JobContext, instruction: Instruction): StepOutcome | null => {
   const { memory, job, out } = context
   const { id, step } = instruction
   const task: Task = {
@@ -200,7 +200,7 @@ const remember = ({ job }: JobContext, step: AppStep, from: NodeId, output: Json
 }
 
 /** For an OK. A transaction that was aborted names the write whose condition failed. */
-const outcomeOfAnswer = (context: JobContext, instruction: Instruction, from: NodeId, output: Json): Outcome => {
+const outcomeOfAnswer = (context: JobContext, instruction: Instruction, from: NodeId, output: Json): StepOutcome => {
   const { job, out } = context
   const { step } = instruction
   const members = step.do === 'commit' ? membersOf(context, step) : [instruction]
@@ -228,7 +228,7 @@ const accept = (
   task: Task,
   from: NodeId,
   result: CallReply['result'],
-): Outcome | null => {
+): StepOutcome | null => {
   const { step } = instruction
   const isDeclined = result.outcome !== 'ok' || (step.do === 'invoke' && result.output === DECLINED)
   if (isDeclined) return end(context, instruction, task, 'declined')
@@ -243,7 +243,7 @@ const accept = (
 }
 
 /** For a step that a knob has taken away. */
-export const abandonTasks = (context: JobContext): Outcome => {
+export const abandonTasks = (context: JobContext): StepOutcome => {
   for (const [id, task] of Object.entries(context.job.tasks)) {
     cancelTimer(context, { id }, task)
     forgetCalls(context, task)
@@ -257,7 +257,7 @@ export const onAnswer = (
   task: Task,
   from: NodeId,
   { op, attempt, result }: CallReply,
-): Outcome | null => {
+): StepOutcome | null => {
   // A disk that was lost, or not yet synced, lets the numbers of calls repeat.
   if (op !== context.job.call.op) return null
   const { memory, now } = context
@@ -280,7 +280,7 @@ export const onAnswer = (
   return retryAfterError(context, instruction, task, current)
 }
 
-export const onTaskTimer = (context: JobContext, instruction: Instruction, task: Task): Outcome | null => {
+export const onTaskTimer = (context: JobContext, instruction: Instruction, task: Task): StepOutcome | null => {
   const { memory, job, now, out } = context
   const { phase } = task
   const caller = callerFor(memory, instruction.step)

@@ -36,7 +36,7 @@ export type Handover = {
 }
 
 /** `done` ends the job with an OK, and leaves out its later steps. */
-export type Outcome = 'ok' | 'done' | 'declined' | 'failed'
+export type StepOutcome = 'ok' | 'done' | 'declined' | 'failed'
 
 /** A step that calls another node. It makes one or more tries, and a try makes a call for each node that it asks. */
 export type Task = {
@@ -72,13 +72,13 @@ export type Job = WorkQueueJob & {
   /** By step. */
   tasks: { [step: string]: Task }
   /** For each parallel step in progress: how many of its branches are, and the worst outcome of the others. */
-  joins: { [step: string]: { left: number; outcome: Outcome } }
+  joins: { [step: string]: { left: number; outcome: StepOutcome } }
   output: Json
   records: RecordIds
   /** The lists that take back what the job has done, the latest last. */
   undos: string[]
   /** Set while those are being run: how the job will end. */
-  ending: Outcome | null
+  ending: StepOutcome | null
   /** Where the latest step that failed was sent. */
   failedAt: string
 }

@@ -49,7 +49,7 @@ import {
   type Memory,
   type Message,
   type Out,
-  type Outcome,
+  type StepOutcome,
   type Task,
   type Timer,
 } from './app-state.ts'
@@ -93,7 +93,7 @@ const answer = ({ self }: Memory, { from, call }: WorkQueueJob, result: CallRepl
 }
 
 /** Does nothing while the job has no outcome. */
-const finishJob = ({ memory, worker, job, now, out }: JobContext, outcome: Outcome | null): void => {
+const finishJob = ({ memory, worker, job, now, out }: JobContext, outcome: StepOutcome | null): void => {
   if (outcome === null) return
   const { from, call, message } = job
   const reply = (result: CallReply['result']): void => answer(memory, job, result, out)
@@ -129,7 +129,7 @@ const contextOf = ({ disk, memory }: State, worker: string, now: number, out: Ou
   return job && { disk, memory, worker, job, now, out }
 }
 
-type Transition = (context: JobContext, instruction: Instruction, task: Task) => Outcome | null
+type Transition = (context: JobContext, instruction: Instruction, task: Task) => StepOutcome | null
 
 const advanceTask = (state: State, name: string, now: number, out: Out, transition: Transition): void => {
   const space = name.indexOf(' ')

@@ -17,9 +17,9 @@ import { SolutionActivity } from './solution-activity.ts'
 import { type SteeringPlan, steer } from './steer.ts'
 
 /** A decision of a nemesis: the abstract state that it saw, and the option that it took there. */
-export type Choice = readonly [state: string, option: string]
+export type NemesisChoice = readonly [state: string, option: string]
 
-export const choiceKeyOf = ([state, option]: Choice): string => `${state}\n${option}`
+export const choiceKeyOf = ([state, option]: NemesisChoice): string => `${state}\n${option}`
 
 /** How much longer the faults last that were in force when a run ended early. */
 const UNFINISHED_FAULT_MS = 500
@@ -42,7 +42,7 @@ interface RunParts {
  * share a microsecond.
  */
 export class NemesisDriver {
-  readonly choices: Choice[] = []
+  readonly choices: NemesisChoice[] = []
   readonly requests: ScenarioRequest[] = []
   readonly #parts: RunParts
   readonly #faults: FaultLog

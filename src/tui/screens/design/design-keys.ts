@@ -1,5 +1,5 @@
 import { formatChoices, isOpen, offeredDecisions } from '../../../design/briefs/brief.ts'
-import type { Row } from '../../../design/briefs/open/subject.ts'
+import type { BoardRow } from '../../../design/briefs/open/subject.ts'
 import type { DayResult } from '../../../design/explaining/day-result.ts'
 import { describeAimedFaults, describeDay } from '../../../design/explaining/facts.ts'
 import { resultTitlesOf, SEEDS } from '../../../design/judge-design.ts'
@@ -194,7 +194,7 @@ const onRowKey = (state: DesignState, key: PressedKey): DesignTransition => {
   const row = cursorAfterKey(arrow, state.focus.row, focusedSubjectOf(state)?.rows.length ?? 0)
   if (row !== null) return withFocus(state, { row })
   if (arrow !== 'left' && arrow !== 'right') return { state, notice: describeIdleKey(key) }
-  if ('whyNot' in (focusedRowOf(state) as Row))
+  if ('whyNot' in (focusedRowOf(state) as BoardRow))
     return { state, notice: 'This row cannot be changed here. Press esc for the list.' }
   return changeValue(state, arrow === 'left' ? -1 : 1)
 }

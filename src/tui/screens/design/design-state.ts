@@ -14,7 +14,7 @@ import {
 import type { Brief, Decision } from '../../../design/briefs/brief-schema.ts'
 import type { FixTarget } from '../../../design/briefs/find-fix.ts'
 import { distinctMovesOf } from '../../../design/briefs/open/positions.ts'
-import { decisionIdOf, type Row, type Subject } from '../../../design/briefs/open/subject.ts'
+import { type BoardRow, type BoardSubject, decisionIdOf } from '../../../design/briefs/open/subject.ts'
 import type { DayResult } from '../../../design/explaining/day-result.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import type { Design } from '../../../design/reading/schema.ts'
@@ -145,17 +145,21 @@ export const toldDrawbacksOf = ({ brief, index }: Challenge, { designs }: Progre
 ]
 
 /** Undefined unless the brief is open. */
-export const focusedSubjectOf = ({ challenge, focus }: DesignState): Subject | undefined =>
+export const focusedSubjectOf = ({ challenge, focus }: DesignState): BoardSubject | undefined =>
   challenge.brief.subjects?.find(({ id }) => id === focus.subject)
 
-export const focusedRowOf = (state: DesignState): Row | undefined =>
+export const focusedRowOf = (state: DesignState): BoardRow | undefined =>
   focusedSubjectOf(state)?.rows[state.focus.row ?? -1]
 
-export const decisionAt = ({ challenge, focus }: DesignState, { kind }: Row): Decision | undefined =>
+export const decisionAt = ({ challenge, focus }: DesignState, { kind }: BoardRow): Decision | undefined =>
   challenge.decisions.find(({ id }) => id === decisionIdOf(focus.subject, kind))
 
 /** In the order of the board. */
-export const valueIdsOf = ({ challenge, choices }: DesignState, decision: Decision, row?: Row): readonly string[] => {
+export const valueIdsOf = (
+  { challenge, choices }: DesignState,
+  decision: Decision,
+  row?: BoardRow,
+): readonly string[] => {
   if (row?.kind === 'move') return distinctMovesOf(challenge.brief, decision, choices)
   return row && 'valueIds' in row ? row.valueIds : decision.values.map(({ id }) => id)
 }

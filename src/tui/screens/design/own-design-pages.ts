@@ -11,7 +11,7 @@ import type { DayResult } from '../../../design/explaining/day-result.ts'
 import { describeLoad, describePartInFull, describeSteps } from '../../../design/explaining/facts.ts'
 import type { Share } from '../../../design/judging/shares.ts'
 import { plannedSystemOf } from '../../../design/pictures/planned-system.ts'
-import type { Part, Plan } from '../../../design/reading/plan.ts'
+import type { DesignPlan, Part } from '../../../design/reading/plan.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { pluralOf } from '../../../engine/kernel/plural.ts'
@@ -142,7 +142,7 @@ export const drawDays = (state: OwnDesignState, context: ScreenContext): readonl
   return joinWithBlankRows([problem, [...headings, ...rows.slice(top, top + count)], about])
 }
 
-const describeOwnPart = (plan: Plan, part: Part): string => {
+const describeOwnPart = (plan: DesignPlan, part: Part): string => {
   const isReplicated = part.kind === 'database' && part.machines.length > 1
   return `${isReplicated ? `replication: ${part.replication}; ` : ''}${describePartInFull(plan, part)}`
 }

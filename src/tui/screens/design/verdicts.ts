@@ -2,19 +2,19 @@ import { type DayResult, isUndecided } from '../../../design/explaining/day-resu
 import { type Line, line } from '../../terminal/line.ts'
 import type { Theme, Tone } from '../../terminal/theme.ts'
 
-export type Verdict = 'passed' | 'failed' | 'undecided'
+export type DayMark = 'passed' | 'failed' | 'undecided'
 
-export const VERDICT_TONES: Readonly<Record<Verdict, Tone>> = { passed: 'ok', failed: 'bad', undecided: 'unknown' }
+export const VERDICT_TONES: Readonly<Record<DayMark, Tone>> = { passed: 'ok', failed: 'bad', undecided: 'unknown' }
 
-export const verdictIf = (passes: boolean): Verdict => (passes ? 'passed' : 'failed')
+export const verdictIf = (passes: boolean): DayMark => (passes ? 'passed' : 'failed')
 
-export const verdictOf = (result: DayResult): Verdict => (isUndecided(result) ? 'undecided' : verdictIf(result.passes))
+export const verdictOf = (result: DayResult): DayMark => (isUndecided(result) ? 'undecided' : verdictIf(result.passes))
 
-export const markOf = (verdict: Verdict, { glyph, screenReader }: Theme): string =>
+export const markOf = (verdict: DayMark, { glyph, screenReader }: Theme): string =>
   (screenReader
     ? { passed: 'Passed:', failed: 'Failed:', undecided: 'No verdict:' }
     : { passed: glyph.ok, failed: glyph.bad, undecided: '?' })[verdict]
 
 /** The mark and a blank, in the verdict's colour. */
-export const markLine = (verdict: Verdict, theme: Theme): Line =>
+export const markLine = (verdict: DayMark, theme: Theme): Line =>
   line(`${markOf(verdict, theme)} `, VERDICT_TONES[verdict])

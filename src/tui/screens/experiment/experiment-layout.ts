@@ -28,7 +28,7 @@ export interface ExperimentView {
 
 const MAX_REPEATED_ROWS = 4
 
-export interface Words extends Partial<AttackWords> {
+export interface ExperimentWords extends Partial<AttackWords> {
   readonly head: readonly Line[]
   readonly lines: readonly Line[]
   /** The blocks from which `verdictLines` takes as many of the last as fit. */
@@ -69,7 +69,7 @@ export interface ViewParts {
   /** The controls as one row across the screen, used if the stage has no room for them. */
   controlsAcross(): readonly KeyHint[]
   readonly keepsGapAboveKeys: boolean
-  wordsIn(room: Size, isLow: boolean): Words
+  wordsIn(room: Size, isLow: boolean): ExperimentWords
 }
 
 export const layOutExperiment = (state: ExperimentRun, parts: ViewParts, context: ScreenContext): ExperimentView => {

@@ -1,9 +1,9 @@
 import type { SharedWork } from '../../../engine/kernel/sliced.ts'
 import type { FaultLetter } from '../../../engine/lab/definition/fault-letter.ts'
 import type { LabSession } from '../../../engine/lab/session/session.ts'
-import type { Fact } from '../../../engine/player/experiment/account/fact.ts'
-import type { Offer } from '../../../engine/player/experiment/faults.ts'
-import type { Plan, Scene } from '../../../engine/player/experiment/plan.ts'
+import type { AccountFact } from '../../../engine/player/experiment/account/fact.ts'
+import type { OfferedFault } from '../../../engine/player/experiment/faults.ts'
+import type { ExperimentPlan, Scene } from '../../../engine/player/experiment/plan.ts'
 import type { Outlook } from '../../../engine/player/experiment/rest.ts'
 import type { StageRun } from '../../../engine/player/stage-run.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
@@ -12,21 +12,21 @@ import type { WhatIfState } from '../what-if/what-if-state.ts'
 
 /** An undo step. It holds the inputs of a run, because the runs themselves would take too much memory. */
 export interface Version extends Pick<StageRun, 'skipped'> {
-  readonly plan: Plan
+  readonly plan: ExperimentPlan
   readonly nowUs: number
 }
 
 export interface Future extends Outlook {
-  readonly facts: readonly Fact[]
+  readonly facts: readonly AccountFact[]
 }
 
 export interface FaultList {
   /** The page's `own` faults happen now. With `or others`, a last row leads to the whole list. */
   readonly kind: 'whole' | 'own' | 'own, or others'
   readonly letter: FaultLetter
-  readonly offers: readonly Offer[]
+  readonly offers: readonly OfferedFault[]
   /** The whole list, if `offers` is a shortlist. A last row then leads to it. */
-  readonly allOffers?: readonly Offer[] | undefined
+  readonly allOffers?: readonly OfferedFault[] | undefined
   readonly cursor: number
   /** When the fault strikes, unless it drops a message that has its own time. */
   readonly atUs: number
@@ -39,12 +39,12 @@ export interface FaultList {
 /** A run that the learner breaks by hand, on a page or in the sandbox. */
 export interface ExperimentRun {
   readonly scene: Scene
-  readonly plan: Plan
+  readonly plan: ExperimentPlan
   /** Until the first action, this is the page's own run. */
   readonly run: StageRun
   readonly future: SharedWork<Future>
   /** The previous plan's facts up to the present, which are shown until `future` has been computed. */
-  readonly earlierFacts: readonly Fact[]
+  readonly earlierFacts: readonly AccountFact[]
   /** Whether the run starts to play once `future` is known. */
   readonly isAboutToPlay: boolean
   /** The undo stack, oldest first. Its first entry is the page before any action. */
@@ -76,7 +76,7 @@ export interface ExperimentState extends ExperimentRun {
   readonly chosenRow: number
   readonly showsMap: boolean
   /** The plan when the latest tip was shown. A different `plan` means that the learner has acted since. */
-  readonly planOfTip: Plan | null
+  readonly planOfTip: ExperimentPlan | null
   /** Whether the latest key was an enter that has only warned that the goal is open. */
   readonly wasWarned: boolean
   /** The unfinished work of the latest key. Further keys are held until it is done. */

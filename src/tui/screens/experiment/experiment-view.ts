@@ -22,7 +22,13 @@ import { pointer, words } from '../what-if/list-lines.ts'
 import { whatIfShowListOf } from '../what-if/what-if-picture.ts'
 import { adviceOf } from './advice.ts'
 import { attackCaptionOf, attackWordsOf } from './attack-words.ts'
-import { type ExperimentView, layOutExperiment, tailOf, type ViewParts, type Words } from './experiment-layout.ts'
+import {
+  type ExperimentView,
+  type ExperimentWords,
+  layOutExperiment,
+  tailOf,
+  type ViewParts,
+} from './experiment-layout.ts'
 import { type ExperimentState, hasBegun, isAttack } from './experiment-state.ts'
 import { statusOf } from './experiment-status.ts'
 import { blocksOf, goalLinesOf, listLines, momentLineOf, sectionsOf, successTextOf } from './experiment-words.ts'
@@ -93,7 +99,7 @@ const notesOf = (state: ExperimentState, columns: number, theme: Theme): LineBlo
   ]
 }
 
-const wordsOf = (state: ExperimentState, size: Size, theme: Theme, areNotesAside: boolean): Words => {
+const wordsOf = (state: ExperimentState, size: Size, theme: Theme, areNotesAside: boolean): ExperimentWords => {
   const { list } = state
   const { columns, rows } = size
   if (list && list.kind !== 'whole') {

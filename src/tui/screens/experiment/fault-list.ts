@@ -6,7 +6,7 @@ import { FAULT_VERBS, FAULTS } from '../../../engine/lab/faults/fault-table.ts'
 import type { RunView } from '../../../engine/lab/run/run-view.ts'
 import type { LabSession } from '../../../engine/lab/session/session.ts'
 import { type Drop, dropsOf, shortlistOf } from '../../../engine/player/experiment/drops.ts'
-import { cutsOf, freezesOf, killsOf, type Offer, repairsOf } from '../../../engine/player/experiment/faults.ts'
+import { cutsOf, freezesOf, killsOf, type OfferedFault, repairsOf } from '../../../engine/player/experiment/faults.ts'
 import { momentsOf, rewoundUsOf } from '../../../engine/player/experiment/moments.ts'
 import { indexOfMove, withMoves } from '../../../engine/player/experiment/move-rows.ts'
 import { ownMoveOf, withOwnFaults, withOwnMoveFirst } from '../../../engine/player/experiment/own-move.ts'
@@ -28,7 +28,7 @@ export function* offersAt(
   { scene, plan, future }: ExperimentRun,
   letter: FaultLetter,
   session: LabSession,
-): Sliced<readonly Offer[]> {
+): Sliced<readonly OfferedFault[]> {
   const rehearsal = yield* rehearsalOf(scene, plan.settings).wait()
   const offers =
     letter === 'd'
@@ -45,11 +45,11 @@ const ownFaultsIn = ({ baseline: { lab }, moves, sandbox }: Scene, letter: Fault
 
 /** Adds the lab's own faults. The sandbox begins with the one that is named after the list. */
 export const withRowsOfLab = (
-  offers: readonly Offer[],
+  offers: readonly OfferedFault[],
   scene: Scene,
   letter: FaultLetter,
   run: RunView,
-): readonly Offer[] => {
+): readonly OfferedFault[] => {
   const keys = ownFaultsIn(scene, letter)
   if (!scene.sandbox) return withOwnFaults(offers, keys, run)
   const others = keys.filter(key => key !== letter)
@@ -66,7 +66,7 @@ function* listAt(state: ExperimentRun, letter: FaultLetter, atUs: number): Slice
   const run = yield* runAt(state, atUs)
   const all = yield* offersAt(state, letter, run.session)
   const shown = letter === 'd' ? shortlistOf(all as readonly Drop[], askedUsOf(run.session)) : all
-  const complete = (offers: readonly Offer[]): readonly Offer[] =>
+  const complete = (offers: readonly OfferedFault[]): readonly OfferedFault[] =>
     withRowsOfLab(offers, state.scene, letter, run.session)
   const allOffers = shown === all ? undefined : complete(all)
   return { kind: 'whole', letter, atUs, run, offers: complete(shown), allOffers, cursor: 0, whatIsOver: null }
@@ -86,7 +86,7 @@ function* withFirstCursor<State extends ExperimentRun>(state: State, list: Fault
   return { state: { ...state, list: yield* withCursor(state, list, Math.max(0, cursor)) }, focus: 'prose' }
 }
 
-export const rowsOf = ({ kind, offers, allOffers }: FaultList): readonly Pick<Offer, 'row' | 'digit'>[] => {
+export const rowsOf = ({ kind, offers, allOffers }: FaultList): readonly Pick<OfferedFault, 'row' | 'digit'>[] => {
   if (kind === 'own, or others') return [...offers, { row: 'something else' }]
   return allOffers ? [...offers, { row: `all ${allOffers.length} messages` }] : offers
 }

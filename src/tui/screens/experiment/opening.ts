@@ -6,7 +6,13 @@ import type { KnobSettings } from '../../../engine/lab/language/knob-text.ts'
 import type { LabSession } from '../../../engine/lab/session/session.ts'
 import { moveModeOf } from '../../../engine/player/direction.ts'
 import { factsOf } from '../../../engine/player/experiment/account/facts.ts'
-import { type Plan, planOfPage, rehearse, type Scene, startSession } from '../../../engine/player/experiment/plan.ts'
+import {
+  type ExperimentPlan,
+  planOfPage,
+  rehearse,
+  type Scene,
+  startSession,
+} from '../../../engine/player/experiment/plan.ts'
 import { lookAhead } from '../../../engine/player/experiment/rest.ts'
 import { isPlaying } from '../../../engine/player/playback-state.ts'
 import { type StageRun, withDirection } from '../../../engine/player/stage-run.ts'
@@ -20,7 +26,7 @@ export const rehearsalOf = memoizeLast(
   (scene: Scene, settings: KnobSettings) => new SharedWork(rehearse(scene, settings)),
 )
 
-export function* foresee(scene: Scene, plan: Plan, session?: LabSession): Sliced<Future> {
+export function* foresee(scene: Scene, plan: ExperimentPlan, session?: LabSession): Sliced<Future> {
   const outlook = yield* lookAhead(scene, plan, session ?? startSession(scene, plan))
   return { ...outlook, facts: yield* factsOf(plan, outlook, scene.baseline.setupEndUs) }
 }
@@ -36,7 +42,7 @@ const storyOfPage = memoizeLast(
 /** `run` must have none of the learner's actions yet. */
 export const initialExperimentRun = (
   scene: Scene,
-  plan: Plan,
+  plan: ExperimentPlan,
   run: StageRun,
   future = new SharedWork(foresee(scene, plan, run.session)),
 ): ExperimentRun => ({

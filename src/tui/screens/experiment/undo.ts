@@ -1,5 +1,5 @@
 import { SharedWork, type Sliced } from '../../../engine/kernel/sliced.ts'
-import { type Plan, resumeSession } from '../../../engine/player/experiment/plan.ts'
+import { type ExperimentPlan, resumeSession } from '../../../engine/player/experiment/plan.ts'
 import { advanceWithinLimit } from '../../../engine/player/experiment/rest.ts'
 import { stageRunWithSession, withDirection } from '../../../engine/player/stage-run.ts'
 import type { ExperimentRun, Version } from './experiment-state.ts'
@@ -34,7 +34,11 @@ export function* withVersion<State extends ExperimentRun>(
 }
 
 /** Changes the plan, as one step that `u` can undo. */
-export const withPlan = <State extends ExperimentRun>(state: State, plan: Plan, nowUs: number): Sliced<State> =>
+export const withPlan = <State extends ExperimentRun>(
+  state: State,
+  plan: ExperimentPlan,
+  nowUs: number,
+): Sliced<State> =>
   withVersion(
     { ...state, past: [...state.past, versionOf(state)], undone: [] },
     { plan, nowUs, skipped: state.run.skipped.filter(({ toUs }) => toUs <= nowUs) },

@@ -76,17 +76,17 @@ function* goTo(from: Walk, us: number, side: 'before' | 'after'): Sliced<Walk> {
 }
 
 /** An action, and where the learner finds it: under a key, or in a row of that key's list. */
-export interface Choice {
+export interface KeyedAct {
   readonly key: string
   readonly act: Act
   readonly row?: string
 }
 
 /** Everything that the learner can do at the moment on the screen. */
-export function* choicesOf({ state }: Walk): Sliced<readonly Choice[]> {
+export function* choicesOf({ state }: Walk): Sliced<readonly KeyedAct[]> {
   const { scene, run } = state
   const { lab } = scene.baseline
-  const choices: Choice[] = [
+  const choices: KeyedAct[] = [
     ...scene.moves.flatMap(key =>
       faultLetterOf(lab, key) ? [] : { key: screenLetterOf(lab, key), act: moveOf(lab, key) },
     ),
@@ -103,7 +103,7 @@ export function* choicesOf({ state }: Walk): Sliced<readonly Choice[]> {
 type Timing = readonly [us: number, side: 'before' | 'after']
 
 /** Null if the action is refused. */
-export function* take(from: Walk, { key, row }: Choice, timing?: Timing): Sliced<Walk | null> {
+export function* take(from: Walk, { key, row }: KeyedAct, timing?: Timing): Sliced<Walk | null> {
   let walk = yield* press(from, key)
   if (walk.state.list) {
     if (timing && walk.state.list.letter !== 'd') walk = yield* goTo(walk, ...timing)

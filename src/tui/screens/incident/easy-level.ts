@@ -34,7 +34,7 @@ import {
   isCauseRight,
   startRound,
 } from './incident-state.ts'
-import { type DrawStage, type IncidentPage, type Level, type Option, stepOption } from './level.ts'
+import { type DrawStage, type IncidentOption, type IncidentPage, type Level, stepOption } from './level.ts'
 
 function* awaitAlert(state: EasyState): Sliced<IncidentTransition> {
   const simulation = yield* playUntilAlert(state.simulation)
@@ -87,10 +87,10 @@ const firstAidMenu = (state: EasyState): IncidentPage => ({
   }),
 })
 
-const remedyOption = (state: EasyState, guess: IncidentCause, remedy: RemedyName): Option => {
+const remedyOption = (state: EasyState, guess: IncidentCause, remedy: RemedyName): IncidentOption => {
   const { simulation, guessedCauses } = state
   const labelFor = (db: string): string => fillDbPlaceholders(REMEDIES[remedy].description, db)
-  const applyTo = (db: string): Option =>
+  const applyTo = (db: string): IncidentOption =>
     stepOption(
       {
         ...state,

@@ -3,7 +3,13 @@ import { lookup } from '../../../engine/kernel/lookup.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import type { Sliced } from '../../../engine/kernel/sliced.ts'
 import { formatSeconds } from '../../../engine/kernel/time.ts'
-import { type Action, APP_BOOT_MS, describeAction, idOfAction, REBOOT_MS } from '../../../incidents/hard/actions.ts'
+import {
+  APP_BOOT_MS,
+  describeAction,
+  idOfAction,
+  type OperatorAction,
+  REBOOT_MS,
+} from '../../../incidents/hard/actions.ts'
 import { describeLosses } from '../../../incidents/hard/debrief.ts'
 import { HARM_OF_A_LOSS, hasHarmStopped, LATE_TICKET_MS } from '../../../incidents/hard/harm.ts'
 import { actionsOnOffer, queuedJobsOf, refusalOf } from '../../../incidents/hard/repairs.ts'
@@ -14,9 +20,9 @@ import { blankLine, type Line, line } from '../../terminal/line.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
 import { drawMonitoringPage } from './figure-panels.ts'
 import type { HardState, IncidentTransition } from './incident-state.ts'
-import { type IncidentPage, type Option, stepOption } from './level.ts'
+import { type IncidentOption, type IncidentPage, stepOption } from './level.ts'
 
-function* awaitEffect(state: HardState, action: Action): Sliced<IncidentTransition> {
+function* awaitEffect(state: HardState, action: OperatorAction): Sliced<IncidentTransition> {
   const simulation = yield* takeAction(state.simulation, action)
   const hasJustStopped = hasHarmStopped(simulation) && !hasHarmStopped(state.simulation)
   const wouldWaitingDo =
@@ -24,20 +30,22 @@ function* awaitEffect(state: HardState, action: Action): Sliced<IncidentTransiti
   return { state: { ...state, simulation, wouldWaitingDo, losses: describeLosses(state.simulation, simulation) } }
 }
 
-const optionToTake = (state: HardState, action: Action, label = describeAction(action)): Option => {
+const optionToTake = (state: HardState, action: OperatorAction, label = describeAction(action)): IncidentOption => {
   const refusal = refusalOf(state.simulation, action)
   return refusal === null
     ? stepOption(state, label, idOfAction(action), before => awaitEffect(before, action))
     : { label, choose: () => ({ state, notice: refusal }) }
 }
 
-export const savedOptionOf = (state: HardState, step: string): Option | undefined => {
+export const savedOptionOf = (state: HardState, step: string): IncidentOption | undefined => {
   const action = actionOfSavedStep(state.simulation, step)
   return action && stepOption(state, describeAction(action), step, before => awaitEffect(before, action))
 }
 
-const offered = <Kind extends Action['kind']>({ simulation }: HardState, ...kinds: readonly Kind[]) =>
-  actionsOnOffer(simulation).filter((action): action is Action & { kind: Kind } => kinds.includes(action.kind as Kind))
+const offered = <Kind extends OperatorAction['kind']>({ simulation }: HardState, ...kinds: readonly Kind[]) =>
+  actionsOnOffer(simulation).filter((action): action is OperatorAction & { kind: Kind } =>
+    kinds.includes(action.kind as Kind),
+  )
 
 const rollBackMenu = (state: HardState): IncidentPage => ({
   heading: 'Roll back which change?',
@@ -87,9 +95,10 @@ const queueMenu = (state: HardState): IncidentPage => ({
 })
 
 /** Each with what it does, and not what it cures. Those with an ellipsis open a menu. */
-const entriesOf = (state: HardState): readonly (readonly [Option, string])[] => {
-  const take = (kind: Exclude<Action, { change: unknown } | { part: unknown } | { job: unknown }>['kind']): Option =>
-    optionToTake(state, { kind })
+const entriesOf = (state: HardState): readonly (readonly [IncidentOption, string])[] => {
+  const take = (
+    kind: Exclude<OperatorAction, { change: unknown } | { part: unknown } | { job: unknown }>['kind'],
+  ): IncidentOption => optionToTake(state, { kind })
   return [
     [{ label: 'Roll back a change…', opens: () => rollBackMenu(state) }, "Undoes a colleague's change."],
     [{ label: 'Restart a service…', opens: () => restartMenu(state) }, 'It is gone for a while, and loses its memory.'],

@@ -14,7 +14,7 @@ import {
   isRoundUnderWay,
   savedIncidentShareText,
 } from './incident-state.ts'
-import type { Option } from './level.ts'
+import type { IncidentOption } from './level.ts'
 import { currentIncidentShareText, levelOf } from './levels.ts'
 
 export const incidentOptionsOf = (state: IncidentState, context: ScreenContext): NumberedOptions | null => {
@@ -79,7 +79,7 @@ const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition
   focus: 'prose',
 })
 
-const choose = (state: IncidentState, option: Option): IncidentTransition => {
+const choose = (state: IncidentState, option: IncidentOption): IncidentTransition => {
   if ('choose' in option) return withAttemptSaved(state, option.choose())
   const path = state.phase.kind === 'menu' ? state.phase.path : []
   return toPhase(state, { kind: 'menu', path: [...path, option.label] })

@@ -7,7 +7,7 @@ import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { type IncidentState, type IncidentTransition, startRound } from './incident-state.ts'
 
-export type Option =
+export type IncidentOption =
   | { readonly label: string; readonly opens: () => IncidentPage }
   | { readonly label: string; readonly step?: string; readonly choose: () => IncidentTransition }
 
@@ -17,7 +17,7 @@ export const stepOption = <State extends IncidentState>(
   label: string,
   step: string,
   play: (state: State) => Sliced<IncidentTransition>,
-): Option => ({ label, step, choose: () => startRound({ ...state, steps: [...state.steps, step] }, play) })
+): IncidentOption => ({ label, step, choose: () => startRound({ ...state, steps: [...state.steps, step] }, play) })
 
 export type DrawStage = (room: Size, theme: Theme) => readonly Line[]
 
@@ -25,7 +25,7 @@ export interface IncidentPage {
   readonly heading: string
   readonly isGoodNews?: boolean
   readonly paragraphs?: readonly string[]
-  readonly options?: readonly Option[]
+  readonly options?: readonly IncidentOption[]
   /** The index of the option whose evidence is on the stage. */
   readonly chosen?: number | undefined
   /** The keys that act on this page, besides its digits. One without `press` is the screen's to handle. */
@@ -55,9 +55,9 @@ export interface Level {
   /** The words beside the dashboard. Its options follow the views. */
   readonly situation: () => IncidentPage
   /** What enter does in the menu of evidence. */
-  readonly nextStep: Option
+  readonly nextStep: IncidentOption
   /** For a saved step that the menus do not offer in this state, but that can still be taken. */
-  readonly savedOption?: (step: string) => Option | undefined
+  readonly savedOption?: (step: string) => IncidentOption | undefined
   /** The heading while a step is computed. */
   readonly workUnderWay: string
   readonly latestAction: string | undefined

@@ -1,9 +1,9 @@
 import type { IncidentAttempt } from '../../../course/learner/progress.ts'
 import { SharedWork, type Sliced } from '../../../engine/kernel/sliced.ts'
 import type { IncidentState, IncidentTransition } from './incident-state.ts'
-import type { Level, Option } from './level.ts'
+import type { IncidentOption, Level } from './level.ts'
 
-const findStep = (options: readonly Option[], step: string): IncidentTransition | undefined => {
+const findStep = (options: readonly IncidentOption[], step: string): IncidentTransition | undefined => {
   for (const option of options) {
     const found =
       'opens' in option

@@ -41,9 +41,9 @@ export const watchNeighbouringRepair = (state: TopicQuizState, step: 1 | -1): To
 export const showsWordsBesideRun = ({ size, theme }: ScreenContext): boolean =>
   layoutOf(size).isSideBySide || theme.screenReader
 
-export type EnterAction = 'skip-ahead' | 'watch-right-repair' | 'explain' | 'move-on'
+export type CaseEnterAction = 'skip-ahead' | 'watch-right-repair' | 'explain' | 'move-on'
 
-export const enterActionAfterAnswer = (state: TopicQuizState, context: ScreenContext): EnterAction => {
+export const enterActionAfterAnswer = (state: TopicQuizState, context: ScreenContext): CaseEnterAction => {
   const { predictionRun, caseRuns } = state
   if (predictionRun === undefined) return 'move-on'
   if (isPlaying(predictionRun.run)) return 'skip-ahead'

@@ -21,7 +21,7 @@ import { layoutOf, PAGE_TERMINAL_SIZE } from '../../widgets/screen/layout.ts'
 import { describeLimit } from '../experiment/act.ts'
 import { describeUnnoticed } from '../experiment/advice.ts'
 import { arrangeGoalWords, type GoalWords, MIN_ATTACK_STORY_ROWS } from '../experiment/attack-words.ts'
-import type { Words } from '../experiment/experiment-layout.ts'
+import type { ExperimentWords } from '../experiment/experiment-layout.ts'
 import { blocksOf, listLines as faultListLines, sectionsOf } from '../experiment/experiment-words.ts'
 import { isUnderWay, phaseOf } from '../experiment/playing.ts'
 import { checklistLine, conditionMark, stepLines } from '../lesson/checklist.ts'
@@ -172,7 +172,13 @@ export const hasRoomInTask = (state: SandboxState, verdict: string): boolean => 
 }
 
 /** `aside` stands among the words until the story needs its place. */
-export const sandboxWordsOf = (state: SandboxState, size: Size, theme: Theme, isLow: boolean, aside: string): Words => {
+export const sandboxWordsOf = (
+  state: SandboxState,
+  size: Size,
+  theme: Theme,
+  isLow: boolean,
+  aside: string,
+): ExperimentWords => {
   const { columns } = size
   const tool = toolLinesOf(state, size, theme)
   if (tool) return { head: [], lines: tool, blocks: [], showsText: true }

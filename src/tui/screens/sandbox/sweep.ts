@@ -5,7 +5,7 @@ import { barChartShape, type ChartBar } from '../../../engine/lab/panels/charts.
 import { formatQuantity } from '../../../engine/lab/panels/format-quantity.ts'
 import { FINDING_PHRASES } from '../../../engine/lab/story/default-sentences.ts'
 import { type LabSweepRequest, type LabSweepResults, latencyPercentilesOf } from '../../../engine/lab/sweep/lab-runs.ts'
-import { countsOf, describePromise, outcomesOf, type Standing } from '../../../engine/lab/sweep/outcomes.ts'
+import { countsOf, describePromise, outcomesOf, type PromiseStanding } from '../../../engine/lab/sweep/outcomes.ts'
 import { panelFromPicture } from '../../stage/picture-panel.ts'
 import { drawPanelStack } from '../../stage/stack.ts'
 import { type Line, line, truncateLine } from '../../terminal/line.ts'
@@ -61,7 +61,7 @@ export const describeSweep = (
 
 const percent = (share: number): number => Math.round(share * 100)
 
-const outcomeBars = (runs: LabSweepResults, standing: Standing): readonly ChartBar[] => {
+const outcomeBars = (runs: LabSweepResults, standing: PromiseStanding): readonly ChartBar[] => {
   const bars = outcomesOf(countsOf(runs))
     .filter(outcome => outcome.standing === standing)
     .map(({ label, share: { p, lo, hi } }) => ({ label, value: p, valueText: `${percent(lo)} to ${percent(hi)} %` }))

@@ -5,7 +5,7 @@ import { goalPartStates } from '../../../engine/lab/tasks/goal-parts.ts'
 import { settingsOfSwitches } from '../../../engine/player/controls.ts'
 import { solutionKeysOf } from '../../../engine/player/experiment/task.ts'
 import type { ExplorationOptions } from '../../../engine/player/outcomes/explore-moves.ts'
-import { groupKeyOf, type Outcome, type OutcomeProblem } from '../../../engine/player/outcomes/outcome.ts'
+import { groupKeyOf, type OutcomeProblem, type PageOutcome } from '../../../engine/player/outcomes/outcome.ts'
 import { type OutcomeReport, reportOf } from '../../../engine/player/outcomes/report.ts'
 import { randomSubstreamIdOf, sampleUniform } from '../../../engine/sim/random.ts'
 import { phaseOf } from '../experiment/playing.ts'
@@ -29,7 +29,7 @@ const COST_OF_SEARCH = 10 * COST_OF_ACTION
 /** The rest of the limit is for the search for dead ends. */
 const SAMPLE_SHARE = 0.7
 
-const outcomeOf = (way: Way): Outcome => {
+const outcomeOf = (way: Way): PageOutcome => {
   const { scene, run } = way.state
   const shown = switchesInSandbox(run.session).filter(({ key }) => scene.moves.includes(key!))
   return {

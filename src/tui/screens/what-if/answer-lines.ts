@@ -1,5 +1,5 @@
 import { capitalise } from '../../../engine/lab/story/sentence.ts'
-import type { Row } from '../../../engine/lab/what-if/draft.ts'
+import type { DraftRow } from '../../../engine/lab/what-if/draft.ts'
 import type { ComparedResult } from '../../../engine/lab/what-if/results.ts'
 import { joinColumns, type Line, line, lineWidth } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
@@ -52,7 +52,7 @@ const MAX_ALIGNED_NAME = 8
 
 const rowLines = (
   state: OpenWhatIf,
-  row: Row,
+  row: DraftRow,
   prefix: Line,
   isChosen: boolean,
   columns: number,

@@ -1,6 +1,6 @@
 import type { WhatIfQuestion } from '../../../engine/lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../../engine/lab/language/change.ts'
-import { type Choice, changeOf, type Draft, type Row, rowsOf } from '../../../engine/lab/what-if/draft.ts'
+import { changeOf, type Draft, type DraftChoice, type DraftRow, rowsOf } from '../../../engine/lab/what-if/draft.ts'
 import type { Verb } from '../../../engine/player/what-if/subjects.ts'
 
 const MAX_CHANGES = 3
@@ -24,7 +24,7 @@ export interface ListPlace extends PlaceBase {
   readonly kind: 'objects' | 'values'
   /** Set for a verb's objects. */
   readonly verb?: Verb
-  readonly choices: readonly Choice[]
+  readonly choices: readonly DraftChoice[]
 }
 
 /** A change with its results, its reason and its rows. While a question is `watching`, the first two are held back. */
@@ -34,28 +34,28 @@ export interface AnswerPlace extends PlaceBase {
 }
 
 /** Where the learner is within a what-if. */
-export type Place = MenuPlace | ListPlace | AnswerPlace
+export type WhatIfPlace = MenuPlace | ListPlace | AnswerPlace
 
 export const FIRST_MENU: MenuPlace = { kind: 'menu', kept: [], question: null, cursor: 0 }
 
-export const isList = (place: Place): place is ListPlace => 'choices' in place
+export const isList = (place: WhatIfPlace): place is ListPlace => 'choices' in place
 
-export const draftsOf = (place: Place): readonly Draft[] =>
+export const draftsOf = (place: WhatIfPlace): readonly Draft[] =>
   place.kind === 'menu' ? place.kept : [...place.kept, isList(place) ? place.choices[place.cursor]!.draft : place.draft]
 
-export const changesOf = (place: Place): readonly Change[] =>
+export const changesOf = (place: WhatIfPlace): readonly Change[] =>
   draftsOf(place)
     .map(changeOf)
     .filter(({ length }) => length > 0)
 
 /** Null once a row has been changed, because the author's words are about one run. */
-export const askedQuestionOf = (place: Place): WhatIfQuestion | null =>
+export const askedQuestionOf = (place: WhatIfPlace): WhatIfQuestion | null =>
   place.question && formatChange(place.question.change) === formatChange(changesOf(place).flat())
     ? place.question
     : null
 
 /** What the cursor can rest on under an answer. The `time` is the bar on the stage. */
-export type Stop = Row | 'next' | 'also' | 'time'
+export type Stop = DraftRow | 'next' | 'also' | 'time'
 
 export const stopsOf = ({ question, kept, draft }: AnswerPlace): readonly Stop[] => [
   ...(question && kept.length === 0 ? (['next'] as const) : []),
@@ -64,10 +64,10 @@ export const stopsOf = ({ question, kept, draft }: AnswerPlace): readonly Stop[]
   'time',
 ]
 
-export const chosenStopOf = (place: Place): Stop | undefined =>
+export const chosenStopOf = (place: WhatIfPlace): Stop | undefined =>
   place.kind === 'answer' ? stopsOf(place)[place.cursor] : undefined
 
-export const chosenRowOf = (place: Place): Row | undefined => {
+export const chosenRowOf = (place: WhatIfPlace): DraftRow | undefined => {
   const stop = chosenStopOf(place)
   return typeof stop === 'object' ? stop : undefined
 }

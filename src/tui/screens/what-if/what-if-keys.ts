@@ -1,6 +1,6 @@
 import { currentPageOf } from '../../../course/play/page-position.ts'
 import type { WhatIfQuestion } from '../../../engine/lab/definition/tasks.ts'
-import type { Row } from '../../../engine/lab/what-if/draft.ts'
+import type { DraftRow } from '../../../engine/lab/what-if/draft.ts'
 import { formatWhatIfCode } from '../../../engine/lab/what-if/what-if-code.ts'
 import { onSpace } from '../../../engine/player/lab-keys.ts'
 import { pauseStageRun, stepStoryLine } from '../../../engine/player/stage-run.ts'
@@ -19,8 +19,8 @@ import {
   draftsOf,
   FIRST_MENU,
   isList,
-  type Place,
   stopsOf,
+  type WhatIfPlace,
 } from './place.ts'
 import { submitTypedValue } from './typed-value.ts'
 import { whatIfShowListOf } from './what-if-picture.ts'
@@ -36,7 +36,7 @@ import {
   type WhatIfTransition,
 } from './what-if-state.ts'
 
-const goInto = (state: OpenWhatIf, place: Place): WhatIfTransition => ({
+const goInto = (state: OpenWhatIf, place: WhatIfPlace): WhatIfTransition => ({
   state: goTo(state, place, [...state.trail, state.place]),
 })
 
@@ -72,7 +72,7 @@ const moveCursor = (state: OpenWhatIf, delta: 1 | -1): WhatIfTransition => {
   return { state: moved, focus: chosenStopOf(moved.place) === 'time' ? 'stage' : 'prose' }
 }
 
-const changeRow = (state: OpenWhatIf, place: AnswerPlace, row: Row, delta: 1 | -1): WhatIfTransition => {
+const changeRow = (state: OpenWhatIf, place: AnswerPlace, row: DraftRow, delta: 1 | -1): WhatIfTransition => {
   const { choices, current, parameter } = row
   if (parameter?.unit !== undefined && choices[current + delta] === undefined)
     return {

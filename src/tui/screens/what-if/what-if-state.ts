@@ -7,7 +7,7 @@ import type { WhatIfQuestion } from '../../../engine/lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../../engine/lab/language/change.ts'
 import type { Baseline } from '../../../engine/lab/scene/baseline.ts'
 import { isSameStory } from '../../../engine/lab/what-if/answer.ts'
-import { type Choice, changeOf, choicesOf, type Draft } from '../../../engine/lab/what-if/draft.ts'
+import { changeOf, choicesOf, type Draft, type DraftChoice } from '../../../engine/lab/what-if/draft.ts'
 import { draftOfChange, draftOfUnlistedChange } from '../../../engine/lab/what-if/find-draft.ts'
 import type { PageContents, Subject } from '../../../engine/lab/what-if/offers/offer.ts'
 import { type Replay, replayBaseline } from '../../../engine/lab/what-if/replay.ts'
@@ -30,7 +30,7 @@ import {
   FIRST_MENU,
   isList,
   type ListPlace,
-  type Place,
+  type WhatIfPlace,
 } from './place.ts'
 
 /** What a what-if keeps of the page or the sandbox from which it was opened. */
@@ -53,9 +53,9 @@ export interface OpenWhatIf {
   readonly hasOtherStory: boolean
   readonly questions: readonly WhatIfQuestion[]
   readonly seenQuestions: readonly WhatIfQuestion[]
-  readonly place: Place
+  readonly place: WhatIfPlace
   /** The places to which escape leads back, the nearest last. */
-  readonly trail: readonly Place[]
+  readonly trail: readonly WhatIfPlace[]
   /** Set while a value is being typed. `problem` is why enter did not take it. */
   readonly field: { readonly typed: string; readonly problem?: string } | null
   /** The answer on the screen. It is outdated while `nextAnswer` is set. */
@@ -81,10 +81,10 @@ interface OpeningWhatIf {
 
 export type WhatIfState = OpeningWhatIf | OpenWhatIf
 
-export const runsOf = (state: OpenWhatIf, { question }: Place = state.place): WhatIfRuns =>
+export const runsOf = (state: OpenWhatIf, { question }: WhatIfPlace = state.place): WhatIfRuns =>
   question ? state.pagesRuns : state.learnersRuns
 
-const answerAt = (state: OpenWhatIf, place: Place): SharedWork<StagedAnswer> =>
+const answerAt = (state: OpenWhatIf, place: WhatIfPlace): SharedWork<StagedAnswer> =>
   runsOf(state, place).answerTo(changesOf(place).flat(), askedQuestionOf(place))
 
 const withAnswer = (state: OpenWhatIf, answer: StagedAnswer): OpenWhatIf => ({
@@ -100,11 +100,11 @@ const workOfList = memoizeLast(
   ([, a], [, b]) => a.choices === b.choices,
 )
 
-const listedAt = (state: OpenWhatIf, place: Place): OpenWhatIf['listed'] =>
+const listedAt = (state: OpenWhatIf, place: WhatIfPlace): OpenWhatIf['listed'] =>
   isList(place) ? workOfList(runsOf(state, place), place).map(({ result }) => result) : []
 
 /** The ticks that follow compute the answer, unless it is known. */
-export const goTo = (state: OpenWhatIf, place: Place, trail = state.trail): OpenWhatIf => {
+export const goTo = (state: OpenWhatIf, place: WhatIfPlace, trail = state.trail): OpenWhatIf => {
   const nextAnswer = answerAt(state, place)
   const moved = {
     ...state,
@@ -119,10 +119,10 @@ export const goTo = (state: OpenWhatIf, place: Place, trail = state.trail): Open
 }
 
 /** Falls back on the unchanged story while the changed one is still being simulated. */
-const storyFor = (verb: Verb, state: OpenWhatIf, menu: Place): Replay =>
+const storyFor = (verb: Verb, state: OpenWhatIf, menu: WhatIfPlace): Replay =>
   (verb.addsFaults && menu.kept.length > 0 && answerAt(state, menu).result?.after) || runsOf(state, menu).before
 
-export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly Choice[] => {
+export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: WhatIfPlace): readonly DraftChoice[] => {
   const made = menu.kept.flatMap(changeOf).map(edit => formatChange([edit]))
   // A fault of the story can be changed only once, whereas a machine can first be slow and then crash.
   const isTaken = ({ label, actions, listedActions }: Subject): boolean =>
@@ -135,7 +135,7 @@ export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly 
     .filter(({ draft }) => !changeOf(draft).some(edit => made.includes(formatChange([edit]))))
 }
 
-export const menuEntriesOf = ({ questions }: OpenWhatIf, { kept }: Place): readonly (WhatIfQuestion | Verb)[] =>
+export const menuEntriesOf = ({ questions }: OpenWhatIf, { kept }: WhatIfPlace): readonly (WhatIfQuestion | Verb)[] =>
   kept.length === 0 ? [...questions, ...VERBS] : VERBS
 
 /** It replaces the change that is being made, and so sets out from the latest menu. */
@@ -150,7 +150,7 @@ export const openVerb = (state: OpenWhatIf, verb: Verb): WhatIfTransition => {
   return { state: goTo(state, { ...menu, kind: 'objects', verb, choices, cursor: 0 }, trail) }
 }
 
-const draftAt = (state: OpenWhatIf, menu: Place, change: Change): Draft => {
+const draftAt = (state: OpenWhatIf, menu: WhatIfPlace, change: Change): Draft => {
   const { before } = runsOf(state, menu)
   const subjects = VERBS.flatMap(verb => verb.subjects(storyFor(verb, state, menu)))
   return draftOfChange(before, change, subjects) ?? draftOfUnlistedChange(before, change)

@@ -8,7 +8,15 @@ import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-bloc
 import type { PagedText } from '../../widgets/screen/pager.ts'
 import { dotsOf, reasonLines, resultLines, stopEntries } from './answer-lines.ts'
 import { choiceEntries, entriesInView, pointer, words } from './list-lines.ts'
-import { type AnswerPlace, askedQuestionOf, draftsOf, isList, type ListPlace, type Place, stopsOf } from './place.ts'
+import {
+  type AnswerPlace,
+  askedQuestionOf,
+  draftsOf,
+  isList,
+  type ListPlace,
+  stopsOf,
+  type WhatIfPlace,
+} from './place.ts'
 import { menuEntriesOf, type OpenWhatIf, objectsOf, runsOf } from './what-if-state.ts'
 
 type Words = Pick<PagedText, 'lines' | 'pinned'>
@@ -18,7 +26,7 @@ const OPENING = /^What if /
 const paragraph = (text: string, columns: number, style?: Style): LineBlock => wrapToWidth(words(text, style), columns)
 
 /** Completes "What if". A question keeps its own words for as long as its change stands. */
-const clausesOf = (place: Place): string =>
+const clausesOf = (place: WhatIfPlace): string =>
   draftsOf(place)
     .map(draft => {
       const { ask = '', change = [] } = place.question ?? {}
@@ -27,7 +35,7 @@ const clausesOf = (place: Place): string =>
     })
     .join(', and ')
 
-const titleOf = (place: Place): string => askedQuestionOf(place)?.ask ?? `What if ${clausesOf(place)}?`
+const titleOf = (place: WhatIfPlace): string => askedQuestionOf(place)?.ask ?? `What if ${clausesOf(place)}?`
 
 /** Leaves out the blank rows, from the first on, until the blocks fit. */
 const spacedToFit = (all: readonly LineBlock[], rows: number): LineBlock => {

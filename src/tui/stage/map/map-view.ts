@@ -83,7 +83,7 @@ export type Partition = readonly [readonly string[], readonly string[]]
  * All the wires for which the map keeps a place, whether or not it shows them now. They are routed without regard to
  * faults and traffic, so that they stay where they are.
  */
-export interface Wiring {
+export interface MapWiring {
   readonly fixed: readonly LinkEnds[]
   /** Wires that only the run has revealed, oldest first. Each is routed around those before it. */
   readonly added: readonly LinkEnds[]
@@ -95,7 +95,7 @@ export interface MapView {
   readonly cards: readonly MapCard[]
   readonly clients: readonly ClientOnMap[]
   readonly messages: readonly MessageOnMap[]
-  readonly wiring: Wiring
+  readonly wiring: MapWiring
   readonly cuts: readonly DirectedCutLink[]
   readonly uncutLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]

@@ -1,5 +1,5 @@
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
-import type { Dependency, ServerBox, ServersShape } from '../../../engine/lab/panels/shapes/servers.ts'
+import type { DependencyBox, ServerBox, ServersShape } from '../../../engine/lab/panels/shapes/servers.ts'
 import { Canvas } from '../../terminal/canvas.ts'
 import type { Line } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
@@ -80,7 +80,7 @@ const heightOf = (shape: ServersShape): number => rowBelowBoxes(shape) + (shape.
 
 const drawDependency = (
   canvas: Canvas,
-  { name, state, queued }: Dependency,
+  { name, state, queued }: DependencyBox,
   callers: readonly number[],
   x: number,
   y: number,

@@ -9,7 +9,7 @@ import type { CourseSearch } from '../../../course/search/course-search.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import type { WorkshopState } from '../workshop-state.ts'
 import type { Pane, Viewport } from './layout.ts'
-import type { Reading } from './pager.ts'
+import type { ReadingPosition } from './pager.ts'
 
 export interface SandboxMenuLab {
   /** The lab's id, as in `netsplit lab NAME`. */
@@ -48,7 +48,7 @@ export interface ScreenContext {
   /** A small screen shows only this pane. */
   readonly focus: Pane
   /** How far the learner has paged through this screen's words. */
-  readonly reading?: Reading | undefined
+  readonly reading?: ReadingPosition | undefined
   readonly workshop: WorkshopState
   /** The digit of the option under the cursor. A numbered list has no cursor until a key has moved it. */
   readonly optionCursor?: number | undefined

@@ -2,7 +2,7 @@
 //
 // The window is the range of lines in view. A mark takes its first row if there is more above, and its last row if
 // there is more below. Line numbers change when the text is wrapped again, so a position is stored as the number of
-// non-space characters from there to the end of the text. `Reading` stores where the window ends, and `windowOf` fills
+// non-space characters from there to the end of the text. `ReadingPosition` stores where the window ends, and `windowOf` fills
 // the window upwards from there. So a window that shrinks, as it does for a verdict, loses only lines already shown.
 
 import { sum } from '../../../engine/kernel/sum.ts'
@@ -50,7 +50,7 @@ interface ScrolledStage {
 }
 
 /** How far the learner has come in a `PagedText`. */
-export interface Reading {
+export interface ReadingPosition {
   readonly id: string
   /** The length of a verdict that is paged with the text. If it changes, reading starts again from the top. */
   readonly verdictCharacters: number
@@ -66,7 +66,7 @@ export interface Reading {
 
 interface Reader {
   readonly theme: Theme
-  readonly reading?: Reading | undefined
+  readonly reading?: ReadingPosition | undefined
 }
 
 const MARK_ROWS = 1
@@ -192,7 +192,7 @@ export const stageInView = (lines: readonly Line[], rows: number, scrolledRows: 
 }
 
 /** Notes what is in view as read, and then turns both panes by a window. */
-export const advanceReading = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0): Reading => {
+export const advanceReading = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0): ReadingPosition => {
   const { text, top, end, hasReadWords, hasReadStage, charactersAtTurn } = windowOf(whole, reader)
   const { id, lines, stage, isHidden } = text
   const nextEnd =

@@ -28,7 +28,7 @@ export interface WireMessage {
   readonly wall: number | undefined
 }
 
-export interface Wire {
+export interface ReplicaWire {
   readonly left: number
   readonly right: number
   readonly isCut: boolean
@@ -53,7 +53,7 @@ export interface ReplicasShape {
   readonly boxes: readonly ReplicaBox[]
   /** The boxes that have a partition to their right. */
   readonly walls: readonly number[]
-  readonly wires: readonly Wire[]
+  readonly wires: readonly ReplicaWire[]
   readonly requests: readonly RequestRow[]
   /** The headings of the requests' cells. */
   readonly headings: readonly string[]

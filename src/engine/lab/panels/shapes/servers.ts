@@ -19,7 +19,7 @@ export interface ServerBox {
   readonly lost: number
 }
 
-export interface Dependency {
+export interface DependencyBox {
   readonly name: TintedLabel
   readonly state: TintedLabel
   readonly queued: number
@@ -35,5 +35,5 @@ export interface ServersShape {
   readonly delay: string | undefined
   readonly balancer: TintedLabel
   readonly servers: readonly ServerBox[]
-  readonly dependency: Dependency | undefined
+  readonly dependency: DependencyBox | undefined
 }

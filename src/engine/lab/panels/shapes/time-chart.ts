@@ -2,10 +2,10 @@ import type { QUANTITY_UNITS } from '../../definition/panels/vocabulary.ts'
 
 /** From the bottom of a stack to its top. A degraded request was served without one of its optional steps. */
 export const OUTCOMES = ['served', 'degraded', 'failed'] as const
-export type Outcome = (typeof OUTCOMES)[number]
+export type ChartOutcome = (typeof OUTCOMES)[number]
 
 /** The requests that were sent in an interval, by how they ended. Together they are the offered load. */
-export type OutcomeCounts = Readonly<Record<Outcome, number>>
+export type OutcomeCounts = Readonly<Record<ChartOutcome, number>>
 
 /** It has one entry for each interval. A null is a gap, where nothing was measured. */
 export type TimeSeries =
@@ -13,7 +13,7 @@ export type TimeSeries =
       readonly kind: 'outcomes'
       readonly counts: readonly OutcomeCounts[]
       /** Other words for the legend, such as `bad` where slow requests count as failed. */
-      readonly names?: Readonly<Partial<Record<Outcome, string>>>
+      readonly names?: Readonly<Partial<Record<ChartOutcome, string>>>
     }
   | {
       readonly kind: 'values'

@@ -18,7 +18,7 @@ import type { Shape } from '../picture.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Chip, ChipRow } from '../shapes/chips.ts'
 import type { SpanBar, SpanRow } from '../shapes/spans.ts'
-import { endsWork, type Step, stepsAfter } from './queue-steps.ts'
+import { endsWork, type QueueStep, stepsAfter } from './queue-steps.ts'
 
 type Definition = PanelDefinitionOf<'queue'>
 
@@ -30,7 +30,7 @@ interface Lane {
 interface QueueScene {
   readonly definition: Definition
   readonly run: RunView
-  readonly steps: readonly Step[]
+  readonly steps: readonly QueueStep[]
   readonly broker: NodeId
   /** Undefined if the panel has no workers. */
   readonly store: NodeId | undefined
@@ -43,7 +43,7 @@ interface QueueScene {
   labelOf(op: string, tint: Tint): TintedLabel
 }
 
-const STEP_CHIPS: { readonly [kind in Step['kind']]?: Chip } = {
+const STEP_CHIPS: { readonly [kind in QueueStep['kind']]?: Chip } = {
   take: { text: 'take', tint: 'cyan' },
   send: { text: 'send', tint: 'cyan' },
   note: { text: 'note', tint: 'cyan' },
@@ -125,8 +125,8 @@ const queueShape = (scene: QueueScene): Shape => {
 const ordinal = (n: number): string => `${n}${['st', 'nd', 'rd'][n - 1] ?? 'th'}`
 
 /** The queue's wait for the ack of the delivery that begins with the first of `steps`. */
-const waitChip = (steps: readonly Step[]): Chip => {
-  const [take, ...later] = steps as [Step, ...Step[]]
+const waitChip = (steps: readonly QueueStep[]): Chip => {
+  const [take, ...later] = steps as [QueueStep, ...QueueStep[]]
   const end = later.find(({ kind }) => kind === 'timeout' || kind === 'acked')
   const chip = { isBare: true, isLasting: true }
   if (end?.kind !== 'timeout') return { ...chip, text: take.isRedelivery ? '↓ again' : '↓' }
@@ -202,7 +202,7 @@ const barsOf = ({ run, steps, labelOf }: QueueScene, worker: NodeId): readonly S
 /** When a full queue held a sender back or refused it, and how long its latest message then waited for a worker. */
 const senderRow = ({ run, steps }: QueueScene, { node, label }: Lane): SpanRow => {
   const sent = run.history.filter(op => op.client === node && !isRead(op))
-  const timeOf = (wanted: Step['kind'], id?: string): number | undefined =>
+  const timeOf = (wanted: QueueStep['kind'], id?: string): number | undefined =>
     steps.find(({ kind, op }) => kind === wanted && op === id)?.atUs
   const until = (fromUs: number, toUs?: number) => ({ fromUs, toUs: toUs ?? run.nowUs, isOpen: toUs === undefined })
   const bars: SpanBar[] = []
@@ -248,7 +248,11 @@ const timeShape = (scene: QueueScene, reservedRows: number): Shape => {
 const REQUIRED_FOR_WORK = ['workers', 'store', 'applied'] as const
 const FIELDS_OF_WORK = [...REQUIRED_FOR_WORK, 'senders', 'outages', 'follow', 'axisMs'] as const
 
-export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly Step[]> = (definition, lab, path) => {
+export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly QueueStep[]> = (
+  definition,
+  lab,
+  path,
+) => {
   requireProtocolInLab('broker', lab, path)
   const broker = requireNode(definition.broker, lab.nodes, [...path, 'broker'])
   const given = FIELDS_OF_WORK.find(field => definition[field] !== undefined)

@@ -19,7 +19,7 @@ import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { isCutBothWays, roundTripUs } from '../links.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
-import type { ReplicaBox, ReplicaLine, RequestRow, Wire, WireMessage } from '../shapes/replicas.ts'
+import type { ReplicaBox, ReplicaLine, ReplicaWire, RequestRow, WireMessage } from '../shapes/replicas.ts'
 import type { TextShape } from '../shapes/text.ts'
 import { LEADING_ROLES, troubleLabelOf } from '../trouble.ts'
 import { type Countdowns, countdownsAfterEvent } from './logs-countdowns.ts'
@@ -110,7 +110,7 @@ const wiresOf = (
   nodes: readonly NodeId[],
   { lost, versions }: ReplicasState,
   hasRoundTrips: boolean,
-): readonly Wire[] => {
+): readonly ReplicaWire[] => {
   const words = hasRoundTrips ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
   const walls = wallsOf(run, nodes)
   const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {

@@ -5,10 +5,14 @@ import type { Replay } from '../replay.ts'
 import { faultAction } from './machines.ts'
 import { momentToStrike } from './moments.ts'
 import { numberAction } from './number-actions.ts'
-import type { Action, Subject } from './offer.ts'
+import type { Subject, SubjectAction } from './offer.ts'
 import { amountParameter } from './parameters.ts'
 
-const distanceActions = (before: Replay, [left, right]: Ends, clause: Action['clause']): readonly Action[] => {
+const distanceActions = (
+  before: Replay,
+  [left, right]: Ends,
+  clause: SubjectAction['clause'],
+): readonly SubjectAction[] => {
   const latencies = left.flatMap(one => right.map(other => latencyOfLink(before.view.spec, one, other)))
   const [longest] = latencies.toSorted((a, b) => Number(b.value) - Number(a.value))
   const target = `${left}|${right}`

@@ -5,7 +5,7 @@ import type { Command } from '../../language/command.ts'
 import { machinesOf, type Party } from '../../scene/cast.ts'
 import type { Replay } from '../replay.ts'
 import { momentToStrike } from './moments.ts'
-import type { Action, Parameter, Subject } from './offer.ts'
+import type { Parameter, Subject, SubjectAction } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, minOfferedMsOf, typicalMsOf } from './parameters.ts'
 
 /** `repairOf` has to know how its command ends. */
@@ -20,7 +20,7 @@ export const faultAction = (
   before: Replay,
   name: string,
   { label, moment, amount, command }: OfferedFault,
-): Action => ({
+): SubjectAction => ({
   label,
   parameters: [
     ...(amount ? [amount] : []),

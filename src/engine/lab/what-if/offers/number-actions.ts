@@ -1,7 +1,7 @@
 import { isSameJson } from '../../../kernel/json.ts'
 import { roundValuesAround } from '../../../kernel/units.ts'
 import { formatNumber, inFormOf, type RunNumber, whyValueIsRefused } from '../numbers.ts'
-import type { Action } from './offer.ts'
+import type { SubjectAction } from './offer.ts'
 
 /** Where the steps of a number that is turned off begin. */
 const USUAL_VALUES: { readonly [Name in RunNumber['unit']]?: number } = { ms: 500, share: 0.2, bytesPerS: 1e6, us: 100 }
@@ -11,7 +11,7 @@ export const numberAction = (
   target: string,
   number: RunNumber,
   isUniform = true,
-): Pick<Action, 'parameters' | 'change'> => {
+): Pick<SubjectAction, 'parameters' | 'change'> => {
   const { name, label, unit, zero } = number
   const current = Number([number.value].flat()[0])
   const around = current || (USUAL_VALUES[unit] ?? 4)

@@ -20,7 +20,7 @@ export interface Parameter {
 }
 
 /** What can happen to a subject. */
-export interface Action {
+export interface SubjectAction {
   /** Tells it from the subject's other actions, as in `crashes`. */
   readonly label: string
   readonly parameters: readonly Parameter[]
@@ -50,9 +50,9 @@ export interface Subject {
   readonly digit?: number | undefined
   /** The name of the row that chooses among the actions (default `how`). */
   readonly actionRow?: string
-  readonly actions: readonly Action[]
+  readonly actions: readonly SubjectAction[]
   /** If set, each of these actions has an entry in the list, under its own clause. */
-  readonly listedActions?: readonly Action[]
+  readonly listedActions?: readonly SubjectAction[]
   /** A higher rank comes earlier in the list, and null leaves the subject out (default 0). */
   rankOn?(page: PageContents): number | null
 }

@@ -13,7 +13,7 @@ import { castOf, sceneOf } from '../../scene/cast.ts'
 import { endsFault, isRepairOf } from '../../scene/repairs.ts'
 import { type DoneStep, stepsOf } from '../../scene/steps.ts'
 import { type Replay, storyOf } from '../replay.ts'
-import type { Action, Subject } from './offer.ts'
+import type { Subject, SubjectAction } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
 import { movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
@@ -51,7 +51,7 @@ const faultsOf = (before: Replay): readonly PageFault[] => {
   return faults
 }
 
-const lengthActions = (before: Replay, [step, end]: PageFault, name: string): readonly Action[] => {
+const lengthActions = (before: Replay, [step, end]: PageFault, name: string): readonly SubjectAction[] => {
   const { do: command } = step.command
   const repair = end?.command.do ?? repairOf(command)
   if (repair === null) return []
@@ -119,7 +119,7 @@ const amountOf = (command: Command): Amount | null => {
   }
 }
 
-const amountActions = ([step, end]: PageFault, name: string): readonly Action[] => {
+const amountActions = ([step, end]: PageFault, name: string): readonly SubjectAction[] => {
   const amount = amountOf(step.command.do)
   if (amount === null || amount.value === 0) return []
   const { value, unit, allowsNegative = false } = amount
@@ -143,7 +143,9 @@ const amountActions = ([step, end]: PageFault, name: string): readonly Action[] 
 }
 
 /** The amounts of the story's faults, such as `n1's clock offset`, for the list of numbers. */
-export const faultAmountsOf = (before: Replay): readonly { readonly name: string; readonly action: Action }[] => {
+export const faultAmountsOf = (
+  before: Replay,
+): readonly { readonly name: string; readonly action: SubjectAction }[] => {
   const lab = sceneOf(before.baseline.lab, before.view.spec)
   const faults = faultsOf(before).filter(([step]) => amountOf(step.command.do))
   const steps = faults.map(([step]) => step)
@@ -166,7 +168,7 @@ const victimOf = (command: Command): string | null => {
 const withVictim = (command: Command, node: string): Command =>
   'nodes' in command ? { ...command, nodes: [node] } : 'sides' in command ? { ...command, sides: [[node]] } : command
 
-const victimActions = (before: Replay, fault: PageFault, name: string): readonly Action[] => {
+const victimActions = (before: Replay, fault: PageFault, name: string): readonly SubjectAction[] => {
   const { do: command } = fault[0].command
   const victim = victimOf(command)
   const others = castOf(before).nodes.flatMap(({ id, kind }) => (kind === 'server' && id !== victim ? id : []))
@@ -215,11 +217,11 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
     const noun = command.verb === 'message' && command.do === 'drop' ? 'the loss' : NOUNS[command.verb]
     const name = (isOnlyOfItsKind && noun) || `"${names[index]}"`
     const losses = visibleStepsOf(before).flatMap(step => (isLossBy(fault[0], step) ? removed(step.command) : []))
-    const withoutLosses = (action: Action): Action => ({
+    const withoutLosses = (action: SubjectAction): SubjectAction => ({
       ...action,
       change: values => (action.change(values).length === 0 ? [] : [...action.change(values), ...losses]),
     })
-    const never: Action = {
+    const never: SubjectAction = {
       label: 'never happens',
       parameters: [],
       clause: () => (name === noun ? `${name} never happens` : `you leave out ${name}`),

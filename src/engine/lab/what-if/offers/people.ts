@@ -14,7 +14,7 @@ import { hasNoRequests } from '../../scene/requests.ts'
 import type { DoneStep } from '../../scene/steps.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { endUsOf, INSTANT_US, momentToAsk } from './moments.ts'
-import type { Action, Parameter, Subject } from './offer.ts'
+import type { Parameter, Subject, SubjectAction } from './offer.ts'
 import { amountParameter, commandAt } from './parameters.ts'
 import { movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
@@ -45,7 +45,7 @@ const momentAfter = (before: Replay, operations: readonly Operation[]): Paramete
 const repeatActions = (
   before: Replay,
   { step: { atUs }, request, operations, deed }: MadeRequest,
-): readonly Action[] => {
+): readonly SubjectAction[] => {
   const after = momentAfter(before, operations)
   const moment: Parameter = {
     ...after,
@@ -57,7 +57,7 @@ const repeatActions = (
   const input = operations.length === 1 ? operations[0]!.input : null
   const isGenerated = request.value === undefined && request.kind !== 'add' && input !== null
   const same = isGenerated ? { ...request, value: input } : request
-  const again = (label: string, clause: string, repeat: Request): Action => ({
+  const again = (label: string, clause: string, repeat: Request): SubjectAction => ({
     label,
     parameters: [moment],
     clause: () => clause,
@@ -83,7 +83,7 @@ const repeatActions = (
   ]
 }
 
-const amountActions = ({ step, request }: MadeRequest): readonly Action[] => {
+const amountActions = ({ step, request }: MadeRequest): readonly SubjectAction[] => {
   const { kind, value } = request
   if (kind !== 'add' || typeof value !== 'number' || value === 0) return []
   const amount = amountParameter('amount', 'count', 2 * Math.abs(value), Math.abs(value))
@@ -148,7 +148,7 @@ const subjectOfKey = (before: Replay, key: LabKeyBinding, made: readonly MadeReq
       ? `you add "${key.label}"`
       : key.label
   const hasKnownData = requests.every(request => view.history.some(op => op.key === request.key))
-  const action: Action = {
+  const action: SubjectAction = {
     label: deed,
     parameters: [momentAfter(before, made.at(-1)?.operations ?? [])],
     clause: () => deed,
@@ -172,7 +172,7 @@ export const peopleSubjects = (before: Replay): readonly Subject[] => {
   )
   const ofStory = made.map((one, index): Subject => {
     const { step, deed } = one
-    const never: Action = {
+    const never: SubjectAction = {
       label: 'not at all',
       parameters: [],
       clause: () => `"${deed}" never happens`,

@@ -9,7 +9,7 @@ import { inFormOf, numbersOfNode, numbersOfWorkload, type RunNumber, setsNumber 
 import { isOverridden } from '../overrides.ts'
 import type { Replay } from '../replay.ts'
 import { numberAction } from './number-actions.ts'
-import type { Action, Parameter, Subject } from './offer.ts'
+import type { Parameter, Subject, SubjectAction } from './offer.ts'
 import { faultAmountsOf } from './page-faults.ts'
 
 const RANKS = { switch: 6, named: 3, varied: 2, set: 1, other: 0, ofClients: -1 }
@@ -28,7 +28,7 @@ const switchSubjects = ({ baseline, view }: Replay): readonly Subject[] =>
       original: describe(current),
       describe,
     }
-    const action: Action = {
+    const action: SubjectAction = {
       label,
       parameters: [value],
       clause: ([text]) => `"${label}" is set to "${text}"`,
@@ -40,7 +40,7 @@ const switchSubjects = ({ baseline, view }: Replay): readonly Subject[] =>
 const MAX_NAMED_OWNERS = 3
 
 /** `target` is as in `NumberEdit`. */
-export const settingAction = (owners: readonly string[], target: string, number: RunNumber): Action => {
+export const settingAction = (owners: readonly string[], target: string, number: RunNumber): SubjectAction => {
   const owner = owners.length > MAX_NAMED_OWNERS ? `${owners[0]} and ${owners.length - 1} others` : joinWithAnd(owners)
   const setting =
     owners.length === 1 && !owner.includes(' of ')
@@ -55,7 +55,7 @@ export const settingAction = (owners: readonly string[], target: string, number:
   }
 }
 
-const labelOf = (owners: readonly string[], { label }: RunNumber, { parameters: [value] }: Action): string =>
+const labelOf = (owners: readonly string[], { label }: RunNumber, { parameters: [value] }: SubjectAction): string =>
   `${owners.length <= 2 ? `${possessiveOf(joinWithAnd(owners.map(name => name.replace(/^the /, ''))))} ` : ''}${label}: ${describeStep(value!)}`
 
 /** One number that all `nodes` have. It changes on all of them, or on one. */
@@ -104,7 +104,12 @@ const nodeSubjects = (before: Replay): readonly Subject[] => {
 }
 
 /** A crowd that stops after a number of requests would only finish sooner, so that number grows with the rate. */
-const withCountInStep = ({ view }: Replay, workload: Workload, rate: RunNumber, action: Action): Action => {
+const withCountInStep = (
+  { view }: Replay,
+  workload: Workload,
+  rate: RunNumber,
+  action: SubjectAction,
+): SubjectAction => {
   const { name: target, clients, maxOperationsPerClient: count } = workload
   if (!clients.some(client => view.history.filter(op => op.client === client).length >= count)) return action
   return {

@@ -5,9 +5,9 @@ import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
 import { toldApart } from '../../naming/names.ts'
 import { formatMoment } from '../../run/tell-command.ts'
-import { type DoneStep, doneStepsOf, type Step } from '../../scene/steps.ts'
+import { type DoneStep, doneStepsOf, type StoryStep } from '../../scene/steps.ts'
 import type { Replay } from '../replay.ts'
-import type { Action } from './offer.ts'
+import type { SubjectAction } from './offer.ts'
 import { amountParameter, typicalMsOf } from './parameters.ts'
 
 /**
@@ -34,13 +34,17 @@ export const toldApartByTime = (
   steps: readonly DoneStep[],
 ): readonly string[] => toldApart(names, index => ` (${formatMoment(steps[index]!.atUs, lab)})`)
 
-export const replacing = (step: Step, command: Partial<ScheduledCommand>): Change => [
+export const replacing = (step: StoryStep, command: Partial<ScheduledCommand>): Change => [
   removed(step.command),
   added({ ...step.command, ...command }),
 ]
 
 /** `steps` move together, such as a fault and its repair. `deed` tells of them, as in `n1 crashes`. */
-export const movingAction = (before: Replay, steps: readonly [DoneStep, ...DoneStep[]], deed: string): Action => {
+export const movingAction = (
+  before: Replay,
+  steps: readonly [DoneStep, ...DoneStep[]],
+  deed: string,
+): SubjectAction => {
   const delay = amountParameter('by', timeUnitOf(before.lab), typicalMsOf(before))
   const leadMs = Math.max(0, steps[0].atUs - before.baseline.setupEndUs) / 1000
   const whyRefused = (ms: number): string | null =>

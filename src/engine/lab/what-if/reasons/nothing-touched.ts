@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { TAKEOVER_NOTES } from '../../../kernel/trace-texts.ts'
 import type { Occasion } from '../../../protocols/options.ts'
-import type { Fault, NothingTouched } from '../../reasons/facts.ts'
+import type { ChangedFault, NothingTouched } from '../../reasons/facts.ts'
 import { isLossy, isOnWayOf, meets } from '../../reasons/faults.ts'
 import { awaitsAnswer, type Flight, isAnswer, type Traffic } from '../../reasons/traffic.ts'
 import { hasNoRequests } from '../../scene/requests.ts'
@@ -55,7 +55,7 @@ const ignoresClock = (node: NodeId, { view }: Traffic): boolean =>
   view.spec.nodes.find(({ id }) => id === node)?.protocol.ignoresClock?.(view.config(node)) ?? false
 
 /** For a fault without which the outcome is the same. A dead node sends nothing, so both runs have to be looked at. */
-export const idleFault = (fault: Fault, difference: Difference): NothingTouched | undefined => {
+export const idleFault = (fault: ChangedFault, difference: Difference): NothingTouched | undefined => {
   const { run, other } = difference
   const { nodes, links, startUs, verb, command } = fault
   const met = run.flights.filter(flight => meets(fault, flight))

@@ -10,7 +10,7 @@ import { scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import { isCrowd } from '../../naming/names.ts'
 import { isCopy } from '../../panels/message-content.ts'
-import type { Explanation, Facts, Failure, Fault } from '../../reasons/facts.ts'
+import type { ChangedFault, Explanation, Facts, Failure } from '../../reasons/facts.ts'
 import { failureOf, failureOfTry } from '../../reasons/failure.ts'
 import { faultsOf, faultsOnlyIn, isOnWayOf, meets } from '../../reasons/faults.ts'
 import { resent } from '../../reasons/resent.ts'
@@ -30,7 +30,7 @@ import { missedWrite, silence, staleRead } from './missed-news.ts'
 import { idleFault, unusedNumber } from './nothing-touched.ts'
 import { newRequest, repeatedRequest } from './twice.ts'
 
-export interface Reason extends Explanation {
+export interface WhatIfReason extends Explanation {
   /** One or two sentences. */
   readonly text: string
 }
@@ -228,7 +228,7 @@ const withoutFalseCure = (explanation: Explanation | undefined, now: Difference)
     const lasting = hasSameAnswers(now) ? explainLastingFailure(now) : undefined
     return lasting?.run === 'now' ? lasting : undefined
   }
-  const targetOf = ({ verb, nodes, links }: Fault): string => `${verb} ${nodes} ${links}`
+  const targetOf = ({ verb, nodes, links }: ChangedFault): string => `${verb} ${nodes} ${links}`
   if (faultsOf(run).some(fault => !faultsOf(other).map(targetOf).includes(targetOf(fault)))) return undefined
   const isStillFull = explanation.facts.kind === 'full' && [...run.needs.values()].some(({ kind }) => kind === 'room')
   return isStillFull && faultsOnlyIn(other, run).length > 0 ? undefined : explanation
@@ -244,7 +244,7 @@ const blamesOldDeath = ({ facts, run: which }: Explanation, { run, other }: Diff
 }
 
 /** Null if no rule fits. `after` must have kept its story. */
-export const reasonFor = (before: Replay, after: Replay): Reason | null => {
+export const reasonFor = (before: Replay, after: Replay): WhatIfReason | null => {
   if (after.change.length === 0 || before.end === 'huge' || after.end === 'huge') return null
   const now = differenceOf(trafficOf(after), trafficOf(before))
   const explanation = withoutFalseCure(explain(before, after, now), now)

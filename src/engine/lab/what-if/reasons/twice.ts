@@ -7,11 +7,11 @@ import { hasWorkload } from '../../definition/has-workload.ts'
 import { isCopy } from '../../panels/message-content.ts'
 import type { Twice } from '../../reasons/facts.ts'
 import { failureOfTry } from '../../reasons/failure.ts'
-import type { Note, Traffic } from '../../reasons/traffic.ts'
+import type { NodeNote, Traffic } from '../../reasons/traffic.ts'
 import type { Difference } from './difference.ts'
 
 /** At the node that carried out a request most often. Applying a log entry again after a restart does not count. */
-const executionsIn = (run: Traffic): ((op: Operation) => readonly Note[]) => {
+const executionsIn = (run: Traffic): ((op: Operation) => readonly NodeNote[]) => {
   const byOp = groupBy(run.notesOf(NOTE_TEXTS.applied), ({ data }) => data.op)
   return ({ id }) =>
     [...groupBy(byOp.get(id) ?? [], ({ node, data }) => `${node} ${data.key}`).values()]
@@ -21,7 +21,7 @@ const executionsIn = (run: Traffic): ((op: Operation) => readonly Note[]) => {
 
 const repeated = (
   op: Operation,
-  executions: readonly Note[],
+  executions: readonly NodeNote[],
   timesInOtherRun: number,
   run: Traffic,
 ): Twice | undefined => {

@@ -7,8 +7,8 @@ import type { RunView } from '../../../lab/run/run-view.ts'
 import { type Baseline, linesAfterSetup } from '../../../lab/scene/baseline.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../../../lab/story/story.ts'
 import { describeSkippedMove } from '../../refusals.ts'
-import { logEntryOf, type Plan, requestsIn, type TimedAct } from '../plan.ts'
-import type { Fact } from './fact.ts'
+import { type ExperimentPlan, logEntryOf, requestsIn, type TimedAct } from '../plan.ts'
+import type { AccountFact } from './fact.ts'
 import { fold } from './folding.ts'
 import { selectFacts, selectLines, sliceByIndex } from './selection.ts'
 import { type AccountLine, tellEntry } from './words.ts'
@@ -22,7 +22,7 @@ export interface Section {
 
 interface Passage {
   readonly lines: readonly StoryLine[]
-  readonly facts: readonly Fact[]
+  readonly facts: readonly AccountFact[]
 }
 
 /** The narrator keeps its own lines, but makes those of the findings afresh whenever the story changes. */
@@ -71,9 +71,9 @@ const remarkOnGap = memoizeLast(
 /** What has happened up to the moment at which `run` stands, in the order of time. */
 export const accountOf = (
   baseline: Baseline,
-  { acts }: Plan,
+  { acts }: ExperimentPlan,
   run: RunView,
-  allFacts: readonly Fact[],
+  allFacts: readonly AccountFact[],
 ): readonly Section[] => {
   const facts = selectFacts(allFacts, acts, run)
   const story = selectLines(linesAfterSetup(run.story, baseline), allFacts, run.lab)

@@ -19,7 +19,7 @@ import { doneStepsOf } from '../../../lab/scene/steps.ts'
 import type { Outlook } from '../rest.ts'
 
 /** The request ran into a machine that was dead, or into a cut. */
-export interface Outage {
+export interface Blockage {
   readonly kind: 'dead' | 'cut'
   readonly message: Flight
   /** The receiver, and any others whose death the request has met. */
@@ -32,7 +32,7 @@ export interface Outage {
 
 export type Cause =
   | Failure
-  | Outage
+  | Blockage
   /** The request reached `node`, whose group elects a leader. */
   | { readonly kind: 'no majority'; readonly node: NodeId; readonly absences: readonly Absence[] }
   | { readonly kind: 'no leader'; readonly node: NodeId }

@@ -6,7 +6,7 @@ import type { Flight, Traffic } from '../../../lab/reasons/traffic.ts'
 import type { FailedRequest } from './causes.ts'
 
 /** `index` is that of the event at which the fact becomes true. */
-export type Fact = { readonly index: number } & (
+export type AccountFact = { readonly index: number } & (
   | FailedRequest
   | { readonly kind: 'copies under way'; readonly receivers: readonly NodeId[] }
   | { readonly kind: 'only copy' | 'carried out late' | 'outranked'; readonly client: NodeId }

@@ -9,7 +9,7 @@ import { resent } from '../../../lab/reasons/resent.ts'
 import type { Flight, Traffic } from '../../../lab/reasons/traffic.ts'
 import { isUntoldOk } from '../../../lab/scene/requests.ts'
 import type { TimedAct } from '../plan.ts'
-import { copiesIn, endIndexOf, type Fact, faultEventsIn } from './fact.ts'
+import { type AccountFact, copiesIn, endIndexOf, faultEventsIn } from './fact.ts'
 
 const flightsAcrossFaultsIn = memoizeWeakly((traffic: Traffic) => {
   const faults = faultEventsIn(traffic)
@@ -28,7 +28,7 @@ const copiesSentBy = (node: NodeId, beforeIndex: number, traffic: Traffic): read
 }
 
 /** The copies of a write that had left a replica before it died, and are still travelling. */
-const copiesUnderWayAt = ({ index, atUs }: TraceEvent, node: NodeId, traffic: Traffic): Fact | undefined => {
+const copiesUnderWayAt = ({ index, atUs }: TraceEvent, node: NodeId, traffic: Traffic): AccountFact | undefined => {
   const isOnItsWay = ({ arrivedUs, loss }: Flight): boolean => (arrivedUs ?? loss?.atUs ?? Infinity) > atUs
   const isWrite = (id: unknown): boolean => traffic.view.history.some(op => op.id === id && !isRead(op))
   const copies = copiesSentBy(node, index, traffic).filter(copy => isOnItsWay(copy) && isWrite(copy.op))
@@ -36,7 +36,12 @@ const copiesUnderWayAt = ({ index, atUs }: TraceEvent, node: NodeId, traffic: Tr
 }
 
 /** A replica dies with the latest write that it has confirmed, which no other replica has or is going to get. */
-const onlyCopyAt = ({ index, atUs }: TraceEvent, node: NodeId, traffic: Traffic, startUs: number): readonly Fact[] => {
+const onlyCopyAt = (
+  { index, atUs }: TraceEvent,
+  node: NodeId,
+  traffic: Traffic,
+  startUs: number,
+): readonly AccountFact[] => {
   const { lab, view } = traffic
   const peers = peersOf(node, traffic)
   const applied = traffic.notesOf(NOTE_TEXTS.applied).filter(({ event }) => event.index < index)
@@ -66,7 +71,7 @@ const onlyCopyAt = ({ index, atUs }: TraceEvent, node: NodeId, traffic: Traffic,
   return !hasLeft && isStillThere ? [{ kind: 'only copy', index, client: op.client }] : []
 }
 
-const factsOfDeath = (death: TraceEvent, node: NodeId, traffic: Traffic, startUs: number): readonly Fact[] => {
+const factsOfDeath = (death: TraceEvent, node: NodeId, traffic: Traffic, startUs: number): readonly AccountFact[] => {
   const underWay = copiesUnderWayAt(death, node, traffic)
   return underWay ? [underWay] : onlyCopyAt(death, node, traffic, startUs)
 }
@@ -75,13 +80,13 @@ const factsOfDeath = (death: TraceEvent, node: NodeId, traffic: Traffic, startUs
 const flightsAcross = (index: number, traffic: Traffic): readonly Flight[] =>
   flightsAcrossFaultsIn(traffic).filter(({ sentAt, handled }) => sentAt < index && handled!.index > index)
 
-const factsOfCut = (links: readonly (readonly NodeId[])[], index: number, traffic: Traffic): readonly Fact[] =>
+const factsOfCut = (links: readonly (readonly NodeId[])[], index: number, traffic: Traffic): readonly AccountFact[] =>
   flightsAcross(index, traffic)
     .filter(({ from, to }) => links.some(link => link[0] === from && link[1] === to))
     .map(message => ({ kind: 'past the cut', index, message }))
 
 /** A copy of a person's write that was sent to a dead replica still arrives if that restarts soon enough. */
-const factsOfRestart = (nodes: readonly NodeId[], index: number, traffic: Traffic): readonly Fact[] => {
+const factsOfRestart = (nodes: readonly NodeId[], index: number, traffic: Traffic): readonly AccountFact[] => {
   const wasSentToDead = ({ to, sentUs }: Flight): boolean =>
     nodes.includes(to) && traffic.statusAt(to, sentUs) === 'down'
   const isOfPerson = ({ op: id, info }: Flight): boolean =>
@@ -93,7 +98,7 @@ const factsOfRestart = (nodes: readonly NodeId[], index: number, traffic: Traffi
   return message ? [{ kind: 'in time', index, message }] : []
 }
 
-const factsOfDrop = (message: Flight, index: number, traffic: Traffic): readonly Fact[] => {
+const factsOfDrop = (message: Flight, index: number, traffic: Traffic): readonly AccountFact[] => {
   const again = message.op && resent(message, { run: traffic, other: traffic })
   return [
     { kind: 'dropped', index, message },
@@ -103,13 +108,18 @@ const factsOfDrop = (message: Flight, index: number, traffic: Traffic): readonly
   ]
 }
 
-const factsOfAnswer = (requestId: RequestId, { lab, view }: Traffic): readonly Fact[] => {
+const factsOfAnswer = (requestId: RequestId, { lab, view }: Traffic): readonly AccountFact[] => {
   const op = view.history.find(({ id }) => id === requestId)
   if (op?.outcome !== 'ok' || !isRead(op) || !hasWorkload(lab, op.client)) return []
   return [{ kind: 'answered', index: endIndexOf(op, view.trace), client: op.client, requestId }]
 }
 
-export const factsOfAction = (act: TimedAct, event: TraceEvent, traffic: Traffic, startUs: number): readonly Fact[] => {
+export const factsOfAction = (
+  act: TimedAct,
+  event: TraceEvent,
+  traffic: Traffic,
+  startUs: number,
+): readonly AccountFact[] => {
   const { cause, index } = event
   if (cause.type === 'invoke' && act.kind === 'request') return factsOfAnswer(cause.request.id, traffic)
   if (cause.type !== 'act') return []

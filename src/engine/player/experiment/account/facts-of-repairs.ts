@@ -4,12 +4,16 @@ import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../../lab/definition/has-workload.ts'
 import type { Flight, Traffic } from '../../../lab/reasons/traffic.ts'
-import { commandsOfAct, type Plan } from '../plan.ts'
+import { commandsOfAct, type ExperimentPlan } from '../plan.ts'
 import { repairsReplica } from '../rest.ts'
-import { copiesIn, endIndexOf, type Fact, faultEventsIn } from './fact.ts'
+import { type AccountFact, copiesIn, endIndexOf, faultEventsIn } from './fact.ts'
 
 /** Finds the story's own repair that ends the learner's fault, since such a repair fixes whatever is broken. */
-export const undoingOf = ({ cause, index }: TraceEvent, own: readonly TraceEvent[], traffic: Traffic): Fact | [] => {
+export const undoingOf = (
+  { cause, index }: TraceEvent,
+  own: readonly TraceEvent[],
+  traffic: Traffic,
+): AccountFact | [] => {
   if (cause.type !== 'act') return []
   const end = faultEventsIn(traffic).find(
     ({ cause: later, atUs, index: laterIndex }) =>
@@ -36,7 +40,7 @@ const isSeenLost = (id: RequestId | undefined, atUs: number, traffic: Traffic): 
 }
 
 /** A lost write is reported only once all faults have ended. If no store has changed since, the loss came earlier. */
-export const lateReportsOf = (acts: Plan['acts'], traffic: Traffic): readonly Fact[] => {
+export const lateReportsOf = (acts: ExperimentPlan['acts'], traffic: Traffic): readonly AccountFact[] => {
   const changes = [NOTE_TEXTS.applied, NOTE_TEXTS.rolledBack].flatMap(traffic.notesOf).map(({ event }) => event.atUs)
   const inOrder = acts.toSorted((a, b) => a.atUs - b.atUs)
   const reports = groupBy(traffic.view.findingsOf('acked-write-lost'), ({ atIndex }) => atIndex)
@@ -49,7 +53,7 @@ export const lateReportsOf = (acts: Plan['acts'], traffic: Traffic): readonly Fa
   })
 }
 
-export const endsOfLiesOf = (acts: Plan['acts'], { view }: Traffic): readonly Fact[] =>
+export const endsOfLiesOf = (acts: ExperimentPlan['acts'], { view }: Traffic): readonly AccountFact[] =>
   view.commandLog
     .filter(({ command }) => command.do.verb === 'honest')
     .filter(({ command }) => acts.some(act => act.commands.length > 1 && commandsOfAct(act).includes(command)))
@@ -57,7 +61,7 @@ export const endsOfLiesOf = (acts: Plan['acts'], { view }: Traffic): readonly Fa
     .flatMap(({ cause, index }) => (cause.type === 'act' ? { kind: 'honest again', index, nodes: cause.nodes } : []))
 
 /** After each repair, the first time that a replica gets what it has missed. */
-export const catchUpsOf = (repairsUs: readonly number[], traffic: Traffic): readonly Fact[] => {
+export const catchUpsOf = (repairsUs: readonly number[], traffic: Traffic): readonly AccountFact[] => {
   const repairsBefore = ({ handled }: Flight): number => repairsUs.filter(us => us <= handled!.atUs).length
   const bringsWrite = ({ handled }: Flight): boolean =>
     traffic.notesOf(NOTE_TEXTS.applied).some(({ event, data }) => event === handled && !isProbe(data.op as RequestId))
@@ -75,7 +79,7 @@ export const catchUpsOf = (repairsUs: readonly number[], traffic: Traffic): read
 const TELLING_REQUESTS = 5
 
 /** Finds the point after a repair from which a crowd's requests, which were failing, all succeed. */
-export const recoveryAfter = (repairUs: number, traffic: Traffic): Fact | [] => {
+export const recoveryAfter = (repairUs: number, traffic: Traffic): AccountFact | [] => {
   const { view, lab } = traffic
   const untilUs = faultEventsIn(traffic).find(({ atUs }) => atUs > repairUs)?.atUs ?? Infinity
   const ended = view.history.filter(op => hasWorkload(lab, op.client) && (op.returnedUs ?? op.gaveUpUs))

@@ -8,10 +8,10 @@ import { NOTE_TEXTS, TAKEOVER_NOTES } from '../../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../../lab/definition/has-workload.ts'
 import { type Flight, roleOf, type Traffic } from '../../../lab/reasons/traffic.ts'
 import { isMereOrder } from '../../../lab/scene/requests.ts'
-import { commandsOfAct, logEntryOf, type Plan } from '../plan.ts'
+import { commandsOfAct, type ExperimentPlan, logEntryOf } from '../plan.ts'
 import type { Outlook } from '../rest.ts'
 import { failedRequestsOf } from './causes.ts'
-import { endIndexOf, type Fact } from './fact.ts'
+import { type AccountFact, endIndexOf } from './fact.ts'
 import { factsOfAction } from './facts-of-actions.ts'
 import { catchUpsOf, endsOfLiesOf, lateReportsOf, recoveryAfter, undoingOf } from './facts-of-repairs.ts'
 
@@ -19,7 +19,7 @@ import { catchUpsOf, endsOfLiesOf, lateReportsOf, recoveryAfter, undoingOf } fro
  * What a client cannot see of its request: that it was forwarded to the leader, was carried out after its timeout, or
  * got its OK from replicas that kept the value they had.
  */
-const factsOfRequest = (op: Operation, traffic: Traffic): readonly Fact[] => {
+const factsOfRequest = (op: Operation, traffic: Traffic): readonly AccountFact[] => {
   const { client } = op
   const hasLed = (node: NodeId): boolean =>
     TAKEOVER_NOTES.some(text => traffic.notesOf(text).some(note => note.node === node))
@@ -51,7 +51,7 @@ const factsOfRequest = (op: Operation, traffic: Traffic): readonly Fact[] => {
 }
 
 /** The losses that the narrator misses, because it tells a loss only while somebody waits for an answer. */
-const unawaitedLossesOf = (traffic: Traffic, startUs: number): readonly Fact[] => {
+const unawaitedLossesOf = (traffic: Traffic, startUs: number): readonly AccountFact[] => {
   const { trace, history } = traffic.view
   const isOrder = ({ sentAt, from }: Flight): boolean =>
     !hasWorkload(traffic.lab, from) &&
@@ -77,7 +77,7 @@ const unawaitedLossesOf = (traffic: Traffic, startUs: number): readonly Fact[] =
     }))
 }
 
-const depositionsOf = ({ notesOf }: Traffic): readonly Fact[] =>
+const depositionsOf = ({ notesOf }: Traffic): readonly AccountFact[] =>
   notesOf(NOTE_TEXTS.stepsDown).flatMap(({ node, event: { index, cause } }) => {
     const ledFrom = notesOf(NOTE_TEXTS.becomesLeader).findLast(note => note.node === node && note.event.index < index)
     const rivals = notesOf(NOTE_TEXTS.startsElection)
@@ -87,7 +87,7 @@ const depositionsOf = ({ notesOf }: Traffic): readonly Fact[] =>
   })
 
 /** The facts are sorted by `index`. */
-export function* factsOf({ acts }: Plan, outlook: Outlook, startUs: number): Sliced<readonly Fact[]> {
+export function* factsOf({ acts }: ExperimentPlan, outlook: Outlook, startUs: number): Sliced<readonly AccountFact[]> {
   const traffic = outlook.traffic
   const struck = acts.flatMap(act =>
     (logEntryOf(act, traffic.view)?.events ?? []).map(index => ({ act, event: traffic.view.trace[index]! })),

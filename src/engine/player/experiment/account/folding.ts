@@ -14,7 +14,7 @@ import type { StoryLine } from '../../../lab/story/story.ts'
 import { eventsOfLine, repeatKeyOf, sumUpRepeats } from '../../../lab/story/story-lines.ts'
 import { isAboutCrowd } from '../moments.ts'
 import type { Cause, FailedRequest } from './causes.ts'
-import type { Fact } from './fact.ts'
+import type { AccountFact } from './fact.ts'
 
 /** Why the requests of a line failed. All `causes` have the same `keyOfCause`. */
 export interface SharedCause {
@@ -33,7 +33,7 @@ interface Told {
 
 export type Entry = { readonly times?: number } & (
   | Told
-  | Exclude<Fact, { readonly kind: 'failed' | 'deposed' }>
+  | Exclude<AccountFact, { readonly kind: 'failed' | 'deposed' }>
   | { readonly kind: 'elections'; readonly candidates: readonly string[]; readonly count: number }
   | { readonly kind: 'lead regained'; readonly leader: string; readonly by?: NodeId; readonly takeovers: number }
   | { readonly kind: 'and so on' }
@@ -67,7 +67,7 @@ const runsOf = (entries: readonly Entry[], isPart: (entry: Entry) => boolean): r
 }
 
 /** Tells in one entry that a leader stepped down and won again. Two lines would read as if it took over from itself. */
-const foldRegainedLeads = (entries: readonly Entry[], facts: readonly Fact[]): readonly Entry[] =>
+const foldRegainedLeads = (entries: readonly Entry[], facts: readonly AccountFact[]): readonly Entry[] =>
   runsOf(entries, entry => isTakeover(entry) || isNamed(entry, NOTE_TEXTS.stepsDown)).flatMap(run => {
     const [first, takeovers] = [run[0]!, run.filter(isTakeover)]
     if (!isNamed(first, NOTE_TEXTS.stepsDown)) return run
@@ -244,7 +244,7 @@ const earlierRequestOf = (line: StoryLine, run: RunView): NodeId | undefined => 
 }
 
 /** `lines` and `facts` are those of one section. */
-export const fold = (lines: readonly StoryLine[], facts: readonly Fact[], run: RunView): readonly Entry[] => {
+export const fold = (lines: readonly StoryLine[], facts: readonly AccountFact[], run: RunView): readonly Entry[] => {
   const failures = facts.filter(fact => fact.kind === 'failed')
   const entries: readonly Entry[] = [
     ...lines.map(line => ({ kind: 'line', line, index: line.index }) as const),

@@ -6,7 +6,7 @@ import type { StoryLine } from '../../../lab/story/story.ts'
 import { repeatKeyOf } from '../../../lab/story/story-lines.ts'
 import { isAboutCrowd } from '../moments.ts'
 import { logEntryOf, type TimedAct } from '../plan.ts'
-import type { Fact } from './fact.ts'
+import type { AccountFact } from './fact.ts'
 
 /** The lines or facts of the events from `from` up to, but without, `to`. They must be sorted by `index`. */
 export const sliceByIndex = <Item extends { readonly index: number }>(
@@ -19,7 +19,11 @@ export const sliceByIndex = <Item extends { readonly index: number }>(
     partitionPoint(items, ({ index }) => index < to),
   )
 
-export const selectLines = (story: readonly StoryLine[], facts: readonly Fact[], lab: Lab): readonly StoryLine[] => {
+export const selectLines = (
+  story: readonly StoryLine[],
+  facts: readonly AccountFact[],
+  lab: Lab,
+): readonly StoryLine[] => {
   const losses = groupBy(
     story.filter(({ kind }) => kind === 'lost'),
     repeatKeyOf,
@@ -36,7 +40,11 @@ export const selectLines = (story: readonly StoryLine[], facts: readonly Fact[],
 }
 
 /** Most facts are told only where the narrator keeps quiet, and some only to explain one of its lines. */
-export const selectFacts = (facts: readonly Fact[], acts: readonly TimedAct[], run: RunView): readonly Fact[] => {
+export const selectFacts = (
+  facts: readonly AccountFact[],
+  acts: readonly TimedAct[],
+  run: RunView,
+): readonly AccountFact[] => {
   const lines = run.story.filter(({ kind }) => kind !== 'action')
   const linesAt = (at: number): readonly StoryLine[] => sliceByIndex(lines, at, at + 1)
   const spans = lines.filter(({ end }) => end)

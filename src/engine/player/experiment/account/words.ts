@@ -17,7 +17,7 @@ import { isAnswer } from '../../../lab/reasons/traffic.ts'
 import type { RunView } from '../../../lab/run/run-view.ts'
 import { capitalise, formatSentence, withCount } from '../../../lab/story/sentence.ts'
 import { nameOfMessage } from '../drops.ts'
-import type { Cause, Outage } from './causes.ts'
+import type { Blockage, Cause } from './causes.ts'
 import type { Entry, SharedCause } from './folding.ts'
 
 export interface AccountLine {
@@ -29,7 +29,7 @@ export interface AccountLine {
   readonly detail?: { readonly key: string; readonly without: AccountLine }
 }
 
-const tellOutage = (cause: Outage, causes: SharedCause['causes'], lab: Lab): Sentences => {
+const tellOutage = (cause: Blockage, causes: SharedCause['causes'], lab: Lab): Sentences => {
   const { from, to } = cause.message
   const nodes = [...new Set(causes.flatMap(one => ('nodes' in one ? one.nodes : [])))].sort()
   const link = `the link ${isCrowd(from, lab) ? '' : `from ${nameOf(from, lab)} `}to ${nameOf(to, lab)} was`

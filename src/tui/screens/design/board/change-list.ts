@@ -3,9 +3,9 @@
 import { chosenValue, costOf, idleChoicesOf } from '../../../../design/briefs/brief.ts'
 import type { Decision } from '../../../../design/briefs/brief-schema.ts'
 import { labelOfChoice } from '../../../../design/briefs/open/positions.ts'
-import { ROW_LABELS, type Row } from '../../../../design/briefs/open/subject.ts'
+import { type BoardRow, ROW_LABELS } from '../../../../design/briefs/open/subject.ts'
 import { describePartInFull } from '../../../../design/explaining/facts.ts'
-import type { Plan, Step } from '../../../../design/reading/plan.ts'
+import type { DesignPlan, Step } from '../../../../design/reading/plan.ts'
 import { planOf } from '../../../../design/reading/resolve-plan.ts'
 import { usualMsOf } from '../../../../design/reading/step-times.ts'
 import { lookup } from '../../../../engine/kernel/lookup.ts'
@@ -24,7 +24,7 @@ const LABEL_COLUMNS = 14
 const idleReasonOf = ({ challenge, choices }: DesignState, { id }: Decision): string | undefined =>
   idleChoicesOf(challenge.brief, choices).get(id)
 
-const valuesOf = (state: DesignState, row: Row) => {
+const valuesOf = (state: DesignState, row: BoardRow) => {
   const { challenge, choices } = state
   const decision = decisionAt(state, row) as Decision
   return {
@@ -37,14 +37,14 @@ const valuesOf = (state: DesignState, row: Row) => {
 }
 
 /** The values of `when` differ in price, and bring parts with them. */
-const priceOfRow = (state: DesignState, row: Row & { readonly priceTag?: string }): string | undefined => {
+const priceOfRow = (state: DesignState, row: BoardRow & { readonly priceTag?: string }): string | undefined => {
   const { challenge, choices } = state
   const { id } = decisionAt(state, row) as Decision
   if (row.kind !== 'when' || lookup(choices, id) === undefined) return row.priceTag
   return `$${costOf(challenge.brief, choices) - costOf(challenge.brief, { ...choices, [id]: '' })}`
 }
 
-const readRow = (state: DesignState, row: Row, isFocused: boolean): Line => {
+const readRow = (state: DesignState, row: BoardRow, isFocused: boolean): Line => {
   const start = `${isFocused ? 'Selected: ' : ''}${ROW_LABELS[row.kind]}:`
   if ('whyNot' in row) return line(`${start} does not apply.`)
   const { labels, chosen, isIdle } = valuesOf(state, row)
@@ -56,7 +56,7 @@ const readRow = (state: DesignState, row: Row, isFocused: boolean): Line => {
 /** All values stand in the row if they fit, and otherwise only the chosen one. */
 const drawRow = (
   state: DesignState,
-  row: Row,
+  row: BoardRow,
   margin: string,
   isFocused: boolean,
   columns: number,
@@ -109,7 +109,7 @@ export const drawChangeList = (state: DesignState, { columns, rows }: Size, them
   ]
 }
 
-const describeStep = (plan: Plan, step: Step): string => {
+const describeStep = (plan: DesignPlan, step: Step): string => {
   const { action, name, runner, at } = step
   const verbs = { read: `reads the ${name} from`, enqueue: 'puts a job into', call: 'calls', invoke: 'calls' }
   const verb = lookup<string>(verbs, action) ?? `${action}s the ${name} in`

@@ -1,6 +1,6 @@
 // The diagram of an open brief, with the selected step or part marked. A queue adds three boxes, and then a small
 // terminal has no room for all names. So it shows what comes before the jobs, or the selected job.
-import { carrierOf, jobsAround, type Plan, type Step } from '../../../../design/reading/plan.ts'
+import { carrierOf, type DesignPlan, jobsAround, type Step } from '../../../../design/reading/plan.ts'
 import { planOf } from '../../../../design/reading/resolve-plan.ts'
 import type { SystemShape } from '../../../../engine/lab/panels/shapes/system.ts'
 import { hasWholeNames, systemPanel } from '../../../stage/diagram/system/system-panel.ts'
@@ -28,7 +28,7 @@ const isLegible = (system: SystemShape, { size }: ScreenContext, rows: number): 
 }
 
 /** The names of the parts that a job uses, which is given by its first step. Without a job, those that come before. */
-const partsOf = (plan: Plan, job: Step | undefined): readonly string[] => {
+const partsOf = (plan: DesignPlan, job: Step | undefined): readonly string[] => {
   const calls = [...plan.steps.values()].filter(step => jobsAround(step)[0] === job && carrierOf(step) === step)
   const entrances = job
     ? [(job.parent as Step).at]

@@ -1,9 +1,9 @@
 // The steps and the parts of an open brief's design, as it is now.
 
 import type { Brief } from '../../../../design/briefs/brief-schema.ts'
-import { type Subject, stepIdOf } from '../../../../design/briefs/open/subject.ts'
+import { type BoardSubject, stepIdOf } from '../../../../design/briefs/open/subject.ts'
 import { describePart } from '../../../../design/explaining/facts.ts'
-import type { Part, Plan, Step } from '../../../../design/reading/plan.ts'
+import type { DesignPlan, Part, Step } from '../../../../design/reading/plan.ts'
 import { planOf } from '../../../../design/reading/resolve-plan.ts'
 import type { Design } from '../../../../design/reading/schema.ts'
 import { innerStepsOf, usesOutbox, type WrittenStep, writtenStepsOf } from '../../../../design/reading/written-steps.ts'
@@ -18,7 +18,7 @@ import { windowOfList } from '../../../widgets/prose/list-window.ts'
 import type { DesignState } from '../design-state.ts'
 import { boardDesignOf } from './board-parts.ts'
 
-export type ListedSubject = { readonly subject: Subject; readonly depth: number } & (
+export type ListedSubject = { readonly subject: BoardSubject; readonly depth: number } & (
   | { readonly step: Step; readonly settings: Step }
   | { readonly part: Part }
 )
@@ -29,7 +29,7 @@ type Entry = ListedSubject | { readonly heading: string } | { readonly note: str
 const NAME_COLUMNS = 15
 
 /** `settings` is the step that makes the calls: the commit for a member of a transaction, and a cached write's own. */
-const stepsAt = ({ steps }: Plan, { path }: WrittenStep): { readonly step: Step; readonly settings: Step } => {
+const stepsAt = ({ steps }: DesignPlan, { path }: WrittenStep): { readonly step: Step; readonly settings: Step } => {
   const found = [...steps.values()].filter(step => step.undoes === null && step.path.join() === path.join())
   const step = found.find(({ action }) => action !== 'sequence') as Step
   const { parent } = step
@@ -37,9 +37,10 @@ const stepsAt = ({ steps }: Plan, { path }: WrittenStep): { readonly step: Step;
   return { step, settings: { ...step, optional: found.some(({ optional }) => optional) } }
 }
 
-const listEntries = (design: Design, subjects: readonly Subject[]): readonly Entry[] => {
+const listEntries = (design: Design, subjects: readonly BoardSubject[]): readonly Entry[] => {
   const plan = planOf(design)
-  const subjectOf = (sort: Subject['sort'], id: string) => subjects.find(each => each.sort === sort && each.id === id)
+  const subjectOf = (sort: BoardSubject['sort'], id: string) =>
+    subjects.find(each => each.sort === sort && each.id === id)
   const entriesAt = (written: WrittenStep, depth: number): readonly Entry[] => {
     const subject = subjectOf('step', stepIdOf(written))
     const own = subject ? [{ subject, depth, ...stepsAt(plan, written) }] : []
@@ -75,7 +76,7 @@ const entriesIn = (state: DesignState): readonly Entry[] => entriesOf(state.chal
 const findSubject = (entries: readonly Entry[], id: string): ListedSubject | undefined =>
   entries.find((entry): entry is ListedSubject => 'subject' in entry && entry.subject.id === id)
 
-export const listedSubjectsOf = (state: DesignState): readonly Subject[] =>
+export const listedSubjectsOf = (state: DesignState): readonly BoardSubject[] =>
   entriesIn(state).flatMap(entry => ('subject' in entry ? entry.subject : []))
 
 export const focusedEntryOf = (state: DesignState): ListedSubject =>

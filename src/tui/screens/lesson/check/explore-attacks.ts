@@ -3,14 +3,14 @@ import { goalPartStates } from '../../../../engine/lab/tasks/goal-parts.ts'
 import { settingsOfSwitches } from '../../../../engine/player/controls.ts'
 import { amountsTo, stepsOfAttempt } from '../../../../engine/player/experiment/attempt.ts'
 import type { ExplorationOptions } from '../../../../engine/player/outcomes/explore-moves.ts'
-import type { Exploration, Outcome } from '../../../../engine/player/outcomes/outcome.ts'
+import type { Exploration, PageOutcome } from '../../../../engine/player/outcomes/outcome.ts'
 import { randomSubstreamIdOf, sampleUniform } from '../../../../engine/sim/random.ts'
 import { attackVerdictOf, hasWonAttack } from '../../experiment/act.ts'
 import { initialExperimentState } from '../../experiment/opening.ts'
 import { phaseOf } from '../../experiment/playing.ts'
 import {
-  type Choice,
   choicesOf,
+  type KeyedAct,
   press,
   repeatAttempt,
   setSwitches,
@@ -23,7 +23,7 @@ import type { LessonState } from '../lesson-state.ts'
 /** What one action counts against the limit, because each simulates the run again from its start. */
 const COST_OF_ACTION = 10
 
-const outcomeOf = ({ state, keys }: Walk): Outcome => ({
+const outcomeOf = ({ state, keys }: Walk): PageOutcome => ({
   keys,
   settings: settingsOfSwitches(state.page.controls.switches, state.plan.settings),
   verdict: attackVerdictOf(state),
@@ -37,7 +37,7 @@ export function* exploreAttacks(page: LessonState, { limit, seed }: ExplorationO
   const steps = stepsOfAttempt(opening.scene, solution)
   const walks = new Map<string, Walk>()
   let work = 0
-  function* visit(from: Walk, choice: Choice | undefined): Sliced<Walk> {
+  function* visit(from: Walk, choice: KeyedAct | undefined): Sliced<Walk> {
     work += COST_OF_ACTION
     let walk = (choice && !hasWonAttack(from.state) && (yield* take(from, choice))) || from
     if (walk !== from && ['paused', 'before repair'].includes(phaseOf(walk.state))) walk = yield* press(walk, 'space')
@@ -45,7 +45,7 @@ export function* exploreAttacks(page: LessonState, { limit, seed }: ExplorationO
     return walk
   }
   function* follow(from: Walk, index: number): Sliced<Walk> {
-    const fits = ({ act }: Choice): boolean => amountsTo(act, steps[index]!, from.state.run.session)
+    const fits = ({ act }: KeyedAct): boolean => amountsTo(act, steps[index]!, from.state.run.session)
     return yield* visit(from, (yield* choicesOf(from)).find(fits))
   }
 

@@ -3,7 +3,7 @@ import type { SharedWork } from '../../../../engine/kernel/sliced.ts'
 import type { KnobSettings } from '../../../../engine/lab/language/knob-text.ts'
 import type { PuzzleMoves } from '../../../../engine/lab/tasks/puzzle.ts'
 import { settingsOfSwitches } from '../../../../engine/player/controls.ts'
-import type { DayResult } from '../../../../engine/player/days.ts'
+import type { PuzzleDayResult } from '../../../../engine/player/days.ts'
 import type { PageState } from '../page-state.ts'
 
 /** How the scenarios go with the current knob settings. */
@@ -12,11 +12,11 @@ type Days =
   /** `requestedIndex` is the day that the learner has asked to watch. */
   | {
       readonly kind: 'testing'
-      readonly work: SharedWork<readonly DayResult[]>
+      readonly work: SharedWork<readonly PuzzleDayResult[]>
       readonly requestedIndex: number | null
     }
   /** The results are `judged`, and so on the screen, once a day has been played to its end. */
-  | { readonly kind: 'tested' | 'judged'; readonly results: readonly DayResult[] }
+  | { readonly kind: 'tested' | 'judged'; readonly results: readonly PuzzleDayResult[] }
 
 /**
  * In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a `hold` puzzle, they look for
@@ -47,7 +47,8 @@ export const withNewAttempt = (task: PuzzleTask): PuzzleTask => ({
 })
 
 /** Empty until the scenarios have been simulated. */
-export const dayResultsOf = ({ days }: PuzzleTask): readonly DayResult[] => ('results' in days ? days.results : [])
+export const dayResultsOf = ({ days }: PuzzleTask): readonly PuzzleDayResult[] =>
+  'results' in days ? days.results : []
 
 export const learnerSettingsOf = ({ controls, run }: PuzzleState): KnobSettings =>
   settingsOfSwitches(controls.switches, run.session.initialSettings)

@@ -3,7 +3,7 @@ import type { TimeChartShape } from '../../../../engine/lab/panels/shapes/time-c
 import { verticalBarGlyphs } from '../../../terminal/glyphs.ts'
 import type { TextSpan } from '../../../terminal/line.ts'
 import type { Theme, Tone } from '../../../terminal/theme.ts'
-import { type Reading, totalOf } from './readings.ts'
+import { type BarLayers, totalOf } from './readings.ts'
 
 const OUTCOME_TONES: readonly Tone[] = ['ok', 'highlight', 'bad']
 const BLOCKS = verticalBarGlyphs(true)
@@ -22,7 +22,7 @@ export const sampleOfOutcome = (layer: number, theme: Theme): TextSpan => ({
 const ROUND_FACTORS = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4, 3, 3.6, 4, 5, 6, 7, 8, 9, 10]
 
 /** The round value that a full bar stands for. */
-export const scaleOf = ({ minScale = 0 }: TimeChartShape, readings: readonly Reading[]): number => {
+export const scaleOf = ({ minScale = 0 }: TimeChartShape, readings: readonly BarLayers[]): number => {
   const peak = Math.max(minScale, ...readings.map(totalOf))
   if (peak === 0) return 1
   const power = 10 ** Math.floor(Math.log10(peak))
@@ -30,7 +30,7 @@ export const scaleOf = ({ minScale = 0 }: TimeChartShape, readings: readonly Rea
 }
 
 /** A column that covers several intervals shows their mean rates, or their highest value, so that no spike is lost. */
-export const columnsOf = (readings: readonly Reading[], width: number): readonly Reading[] =>
+export const columnsOf = (readings: readonly BarLayers[], width: number): readonly BarLayers[] =>
   Array.from({ length: width }, (_, x) => {
     const edge = (column: number): number => (column * readings.length) / width
     const from = Math.floor(readings.length > width ? edge(x) : edge(x + 0.5))
@@ -64,7 +64,7 @@ const cellOf = (eighths: readonly number[]): TextSpan => {
 }
 
 /** The cells of a bar from the bottom. `scale` is the value that fills `rows`. Any value above zero is visible. */
-export const barOf = (reading: Reading, scale: number, rows: number, theme: Theme): readonly TextSpan[] => {
+export const barOf = (reading: BarLayers, scale: number, rows: number, theme: Theme): readonly TextSpan[] => {
   if (reading === null) return [{ text: theme.unicode ? '·' : '?', style: 'dim' }]
   const height = (totalOf(reading) * rows) / scale
   if (height === 0) return reading.length === 1 ? [{ text: '_', style: 'dim' }] : []

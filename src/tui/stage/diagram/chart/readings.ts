@@ -1,17 +1,17 @@
 import { sum } from '../../../../engine/kernel/sum.ts'
 import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
 import { formatQuantity } from '../../../../engine/lab/panels/format-quantity.ts'
-import { OUTCOMES, type Outcome, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
+import { type ChartOutcome, OUTCOMES, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 
 /** The layers of one bar from the bottom: a rate for each outcome, or the one value. Null is a gap. */
-export type Reading = readonly number[] | null
+export type BarLayers = readonly number[] | null
 
-export const readingsOf = ({ series, intervalMs }: TimeChartShape): readonly Reading[] =>
+export const readingsOf = ({ series, intervalMs }: TimeChartShape): readonly BarLayers[] =>
   series.kind === 'outcomes'
     ? series.counts.map(counts => OUTCOMES.map(outcome => (counts[outcome] * 1000) / intervalMs))
     : series.values.map(value => (value === null || !Number.isFinite(value) ? null : [Math.max(0, value)]))
 
-export const totalOf = (reading: Reading): number => sum(reading ?? [])
+export const totalOf = (reading: BarLayers): number => sum(reading ?? [])
 
 export const endMsOf = ({ series, fromMs, intervalMs }: TimeChartShape): number =>
   fromMs + intervalMs * (series.kind === 'outcomes' ? series.counts : series.values).length
@@ -27,7 +27,7 @@ export const cursorIntervalOf = (shape: TimeChartShape): number | undefined => {
 export const formatValue = ({ series }: TimeChartShape, value: number): string =>
   formatQuantity(value, series.kind === 'outcomes' || series.unit === 'perSecond' ? 'count' : series.unit)
 
-export const nameOfOutcome = ({ series }: TimeChartShape, outcome: Outcome): string =>
+export const nameOfOutcome = ({ series }: TimeChartShape, outcome: ChartOutcome): string =>
   (series.kind === 'outcomes' && series.names?.[outcome]) || outcome
 
 export const titleOf = ({ title, series }: TimeChartShape): string =>

@@ -9,12 +9,12 @@ import { spaced } from '../spaced.ts'
 import { type AxisMarks, axisMarksOf, drawAxis } from './axis.ts'
 import { barOf, columnsOf, FEW_FAILURES, sampleOfOutcome, scaleOf, usesPatterns } from './bars.ts'
 import {
+  type BarLayers,
   cursorIntervalOf,
   endMsOf,
   formatTime,
   formatValue,
   nameOfOutcome,
-  type Reading,
   readingsOf,
   titleOf,
   totalOf,
@@ -28,8 +28,8 @@ const ROWS = { min: 4, ideal: 8, max: 14 }
 /** It doubles as the reading at the cursor, which is undefined if there is no cursor. */
 const legendOf = (
   shape: TimeChartShape,
-  readings: readonly Reading[],
-  reading: Reading | undefined,
+  readings: readonly BarLayers[],
+  reading: BarLayers | undefined,
   theme: Theme,
 ): readonly Line[] => {
   if (shape.series.kind === 'outcomes')
@@ -47,7 +47,7 @@ const legendOf = (
 }
 
 /** Of the longest heading that any moment needs, so that the plot holds still while the cursor moves. */
-const headingWidthOf = (shape: TimeChartShape, readings: readonly Reading[], theme: Theme): number => {
+const headingWidthOf = (shape: TimeChartShape, readings: readonly BarLayers[], theme: Theme): number => {
   const moment = line(`▲ ${formatTime(shape, Math.floor(endMsOf(shape) / 1000) * 1000 + 990)}`)
   const legends =
     shape.cursorMs === undefined
@@ -59,7 +59,7 @@ const headingWidthOf = (shape: TimeChartShape, readings: readonly Reading[], the
 const headingOf = (
   title: Line,
   shape: TimeChartShape,
-  readings: readonly Reading[],
+  readings: readonly BarLayers[],
   bars: readonly Line[],
   width: number,
   theme: Theme,

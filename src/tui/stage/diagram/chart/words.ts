@@ -2,12 +2,12 @@ import { joinWithAnd } from '../../../../engine/kernel/join-words.ts'
 import { mean } from '../../../../engine/kernel/sum.ts'
 import { OUTCOMES, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 import {
+  type BarLayers,
   cursorIntervalOf,
   endMsOf,
   formatTime,
   formatValue,
   nameOfOutcome,
-  type Reading,
   readingsOf,
   titleOf,
   totalOf,
@@ -17,18 +17,18 @@ const MAX_STRETCHES = 8
 
 interface Stretch {
   readonly from: number
-  readonly readings: readonly Reading[]
+  readonly readings: readonly BarLayers[]
 }
 
-const meanOf = (readings: readonly Reading[]): Reading => {
+const meanOf = (readings: readonly BarLayers[]): BarLayers => {
   const measured = readings.filter(reading => reading !== null)
   return measured[0]?.map((_, layer) => mean(measured.map(reading => reading[layer]!))) ?? null
 }
 
 /** Joins neighbouring intervals that are alike, with more tolerance until few enough stretches are left. */
-const stretchesOf = (readings: readonly Reading[], tolerance: number): readonly Stretch[] => {
+const stretchesOf = (readings: readonly BarLayers[], tolerance: number): readonly Stretch[] => {
   const peak = Math.max(0, ...readings.map(totalOf))
-  const isAlike = (a: Reading, b: Reading): boolean =>
+  const isAlike = (a: BarLayers, b: BarLayers): boolean =>
     a === null || b === null
       ? a === b || tolerance > 1
       : a.every((value, layer) => Math.abs(value - b[layer]!) <= tolerance * peak)
@@ -39,7 +39,7 @@ const stretchesOf = (readings: readonly Reading[], tolerance: number): readonly 
   return starts.map((from, index) => ({ from, readings: readings.slice(from, starts[index + 1]) }))
 }
 
-const readingsInWords = (shape: TimeChartShape, readings: readonly Reading[]): string => {
+const readingsInWords = (shape: TimeChartShape, readings: readonly BarLayers[]): string => {
   const reading = meanOf(readings)
   if (reading === null) return 'no data'
   if (shape.series.kind === 'values') {

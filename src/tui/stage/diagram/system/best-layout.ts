@@ -5,11 +5,11 @@ import type { Size } from '../../../terminal/size.ts'
 import { type Blueprint, labelWidthOf, type Routing, routingOf, stubsOf, widthWithoutTracks } from './blueprint.ts'
 import { FRAMES, type Frame } from './box-content.ts'
 import { edgesOf } from './graph.ts'
-import { type Layout, layOut } from './layout.ts'
+import { type DiagramLayout, layOut } from './layout.ts'
 import {
   boxesOf,
   keyOfPart,
-  type Option,
+  type LayoutOption,
   optionsOf,
   PLACE_PENALTIES,
   type PlaceMode,
@@ -18,7 +18,7 @@ import {
 import { untangle } from './untangle.ts'
 import type { Wiring } from './wiring.ts'
 
-export interface BestLayout extends Layout {
+export interface BestLayout extends DiagramLayout {
   readonly placeMode: PlaceMode
   /** The room that it was made for. */
   readonly size: Size
@@ -31,7 +31,7 @@ const penaltyOfCrossings = (count: number): number => count + 4 * Math.min(count
 
 const finish = (
   shape: SystemShape,
-  { placeMode }: Option,
+  { placeMode }: LayoutOption,
   blueprint: Blueprint,
   tight: Routing,
   size: Size,
@@ -71,7 +71,7 @@ const search = (shape: SystemShape, size: Size): BestLayout | null => {
     steps[at] ??= []
     steps[at].push(step)
   }
-  const measure = (option: Option, frames: readonly Frame[]): undefined => {
+  const measure = (option: LayoutOption, frames: readonly Frame[]): undefined => {
     const boxes = option.mayFit() ? boxesOf(option, frames, size) : undefined
     if (boxes === undefined) return
     const { detail, bands, margin } = option

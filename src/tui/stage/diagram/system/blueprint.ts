@@ -1,7 +1,7 @@
 import { sum } from '../../../../engine/kernel/sum.ts'
 import type { SystemPlace } from '../../../../engine/lab/panels/shapes/system.ts'
 import { stringWidth } from '../../../terminal/width.ts'
-import type { BoxSize, PlacedBox } from './box.ts'
+import type { PartBoxSize, PlacedBox } from './box.ts'
 import type { Detail } from './detail.ts'
 import type { Edge } from './graph.ts'
 import { type Rows, rowsOf, type SlotHeight } from './rows.ts'
@@ -10,7 +10,7 @@ import { type Channel, channelOf } from './tracks.ts'
 import { LEFT_SIDE, type Pin, RIGHT_SIDE, type Slot, type Wiring } from './wiring.ts'
 
 export interface SizedBox extends Pick<PlacedBox, 'name' | 'style'> {
-  readonly size: BoxSize
+  readonly size: PartBoxSize
 }
 
 /** For each channel, the columns to the left of its tracks and to the right of them. */

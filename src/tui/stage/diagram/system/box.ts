@@ -12,7 +12,7 @@ import { bandRangeOf } from './graph.ts'
 import type { SlotHeight } from './rows.ts'
 import { isSwamped, PART_MARKS, waitingSymbol } from './symbols.ts'
 
-export interface BoxSize extends SlotHeight {
+export interface PartBoxSize extends SlotHeight {
   readonly width: number
   readonly hasAllFacts: boolean
 }
@@ -29,7 +29,7 @@ const WAITING_WIDTH = 4
 const waitingWidthOf = ({ waiting }: SystemPart): number => (waiting === undefined ? 0 : WAITING_WIDTH + 1)
 
 /** The size does not depend on the part's load, states or marks, so that nothing moves when they change. */
-export const boxSizeOf = (part: SystemPart, nameWidth: number, style: BoxStyle): BoxSize => {
+export const boxSizeOf = (part: SystemPart, nameWidth: number, style: BoxStyle): PartBoxSize => {
   const { frame, detail } = style
   const { rows, later, footer, hasAllFacts } = boxContentOf(part, style, 0, true)
   const content = Math.max(...[...rows, ...later, footer].map(lineWidth))

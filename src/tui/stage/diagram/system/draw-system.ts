@@ -6,11 +6,11 @@ import { drawLine } from '../draw-line.ts'
 import type { BestLayout } from './best-layout.ts'
 import { drawBox } from './box.ts'
 import { drawWires } from './draw-wires.ts'
-import type { Layout } from './layout.ts'
+import type { DiagramLayout } from './layout.ts'
 import { LEGEND_ROWS, legendOf, placeLegend } from './legend.ts'
 import { localTroublesOf } from './local-troubles.ts'
 
-const drawBands = (canvas: Canvas, layout: Layout, places: readonly SystemPlace[], { unicode }: Theme): void => {
+const drawBands = (canvas: Canvas, layout: DiagramLayout, places: readonly SystemPlace[], { unicode }: Theme): void => {
   for (const [band, top] of layout.bandTops.entries()) {
     const { name = '', note = '', isCutOff } = places[band] ?? {}
     // What lies in the band without a place can still be reached.

@@ -6,7 +6,7 @@ import { stringWidth } from '../../../terminal/width.ts'
 import { directionBit, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from '../../directions.ts'
 import type { Point } from '../../map/free-space.ts'
 import { wireTextOf } from './blueprint.ts'
-import type { Layout, PlacedWire } from './layout.ts'
+import type { DiagramLayout, PlacedWire } from './layout.ts'
 import { ASCII_PATH, arrowheadOf, TROUBLE_SYMBOLS, toneOfWire, WIRE_LOOKS } from './symbols.ts'
 
 interface WireCell extends Point {
@@ -26,26 +26,28 @@ const stepsOf = ({ points }: PlacedWire): readonly Point[] => {
 }
 
 /** Where two bundles cross, only the vertical line is drawn, so that a crossing never looks like a junction. */
-export const wireCellsOf: (layout: Layout) => readonly WireCell[] = memoizeWeakly(({ wires, width }: Layout) => {
-  const cells = new Map<number, WireCell>()
-  for (const [wire, placed] of wires.entries()) {
-    const steps = stepsOf(placed)
-    for (const [index, step] of steps.entries()) {
-      const [before, after, key] = [steps[index - 1], steps[index + 1], step.y * width + step.x]
-      const mask =
-        before && after
-          ? directionBit(directionOf(step, before)) | directionBit(directionOf(step, after))
-          : HORIZONTAL_MASK
-      const cell = cells.get(key)
-      if (cell !== undefined && cell.bundle === placed.bundle) {
-        cell.mask |= mask
-        cell.wires.push(wire)
-      } else if (cell === undefined || mask === VERTICAL_MASK)
-        cells.set(key, { ...step, bundle: placed.bundle, mask, wires: [wire] })
+export const wireCellsOf: (layout: DiagramLayout) => readonly WireCell[] = memoizeWeakly(
+  ({ wires, width }: DiagramLayout) => {
+    const cells = new Map<number, WireCell>()
+    for (const [wire, placed] of wires.entries()) {
+      const steps = stepsOf(placed)
+      for (const [index, step] of steps.entries()) {
+        const [before, after, key] = [steps[index - 1], steps[index + 1], step.y * width + step.x]
+        const mask =
+          before && after
+            ? directionBit(directionOf(step, before)) | directionBit(directionOf(step, after))
+            : HORIZONTAL_MASK
+        const cell = cells.get(key)
+        if (cell !== undefined && cell.bundle === placed.bundle) {
+          cell.mask |= mask
+          cell.wires.push(wire)
+        } else if (cell === undefined || mask === VERTICAL_MASK)
+          cells.set(key, { ...step, bundle: placed.bundle, mask, wires: [wire] })
+      }
     }
-  }
-  return [...cells.values()]
-})
+    return [...cells.values()]
+  },
+)
 
 const HEAVY_LINE_GLYPHS = ' ┃━┗┃┃┏┣━┛━┻┓┫┳╋'
 
@@ -63,7 +65,12 @@ const glyphOf = (mask: number, wires: readonly SystemWire[], unicode: boolean): 
 /** The direction along the row from the last of the points towards the others: 1 or -1. */
 const inwardOf = (points: readonly Point[]): number => Math.sign(points.at(-2)!.x - points.at(-1)!.x)
 
-export const drawWires = (canvas: Canvas, layout: Layout, wires: readonly SystemWire[], { unicode }: Theme): void => {
+export const drawWires = (
+  canvas: Canvas,
+  layout: DiagramLayout,
+  wires: readonly SystemWire[],
+  { unicode }: Theme,
+): void => {
   const mostUrgent = (indices: readonly number[]): SystemWire =>
     indices.map(index => wires[index]!).reduce((a, b) => (urgencyOf(b) > urgencyOf(a) ? b : a))
   const cells = wireCellsOf(layout)

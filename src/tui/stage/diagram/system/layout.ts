@@ -13,7 +13,7 @@ export interface PlacedWire {
   readonly bundle: unknown
 }
 
-export interface Layout {
+export interface DiagramLayout {
   readonly width: number
   readonly height: number
   readonly detail: Detail
@@ -26,7 +26,7 @@ export interface Layout {
 const MAX_STRETCH = 8
 
 /** Gives everything its cells. Spare columns lengthen the wires. */
-export const layOut = (blueprint: Blueprint, routing: Routing, columns: number): Layout => {
+export const layOut = (blueprint: Blueprint, routing: Routing, columns: number): DiagramLayout => {
   const { wiring, boxes, margin, detail, stubs } = blueprint
   const { heights, rows, channels } = routing
   const widths = columnWidthsOf(blueprint)

@@ -7,7 +7,7 @@ import { stringWidth } from '../../../terminal/width.ts'
 import { shortenNames } from '../shorten-names.ts'
 import { type Arrangement, arrangementsOf } from './arrangements.ts'
 import { type Blueprint, heightOfSlot, type SizedBox } from './blueprint.ts'
-import { type BoxSize, boxSizeOf } from './box.ts'
+import { boxSizeOf, type PartBoxSize } from './box.ts'
 import { FRAMES, type Frame } from './box-content.ts'
 import { DETAILS, type Detail } from './detail.ts'
 import { bandRangeOf, type Edge } from './graph.ts'
@@ -29,7 +29,7 @@ const MIN_FRAME_ROWS: Readonly<Record<Frame, number>> = { tall: 3, short: 3, fla
 const MIN_CHANNEL_WIDTH = 3
 
 /** One combination of a way to show places, a level of detail and an arrangement. */
-export interface Option extends Pick<Blueprint, 'detail' | 'bands' | 'margin'> {
+export interface LayoutOption extends Pick<Blueprint, 'detail' | 'bands' | 'margin'> {
   readonly placeMode: PlaceMode
   readonly penalty: number
   readonly minPenaltyOfBoxes: number
@@ -51,7 +51,7 @@ export const keyOfPart = ({ name, kind, machines, facts, load, waiting }: System
   ])
 
 /** Kept between layouts, because a decision changes few parts. */
-const sizesOfPart = createKeyedCache<Map<number, BoxSize>>()
+const sizesOfPart = createKeyedCache<Map<number, PartBoxSize>>()
 
 /** Undefined if a column has more parts than rows. */
 const minPenaltyOf = ({ columns }: Arrangement, rows: number): number | undefined => {
@@ -79,7 +79,7 @@ export const optionsOf = (
   edges: readonly Edge[],
   size: Size,
   placeMode: PlaceMode,
-): readonly Option[] => {
+): readonly LayoutOption[] => {
   const { parts } = shape
   const places = placeMode === 'bands' ? (shape.places ?? []) : []
   const placeNames = places.map(({ name }) => name)
@@ -114,7 +114,7 @@ export const optionsOf = (
       if (!sizes[part]!.has(key)) sizes[part]!.set(key, boxSizeOf(parts[part]!, widths[part]!, style))
       return { size: sizes[part]!.get(key)!, name: names[part]!, style }
     }
-    return arrangements.flatMap((arrangement, index): Option[] => {
+    return arrangements.flatMap((arrangement, index): LayoutOption[] => {
       const minPenaltyOfBoxes = minPenalties[index]
       if (minPenaltyOfBoxes === undefined) return []
       const penalty = modePenalty + Math.round(detail.penalty * Math.max(1, parts.length / 10)) + arrangement.penalty
@@ -137,7 +137,11 @@ export const optionsOf = (
 }
 
 /** Gives each column the first of `frames` with which it is low enough. The result is indexed by part. */
-export const boxesOf = (option: Option, frames: readonly Frame[], { rows }: Size): readonly SizedBox[] | undefined => {
+export const boxesOf = (
+  option: LayoutOption,
+  frames: readonly Frame[],
+  { rows }: Size,
+): readonly SizedBox[] | undefined => {
   const boxes: SizedBox[] = []
   const tryFrame = (column: readonly Slot[], frame: Frame): boolean => {
     let spare = rows - 2 * (option.bands.length - 1)
