@@ -85,7 +85,7 @@ const megabytesAfterManyActions = async (): Promise<number> => {
   }
 }
 
-/** `npm run bench hands-on [LESSON...]`: kills, cuts and drops on every page with a run, in one process at 80x24. */
+/** `npm run bench experiment [LESSON...]`: kills, cuts and drops on every page with a run, in one process at 80x24. */
 export const main = async (names: readonly string[]): Promise<void> => {
   const course = openCompiledCourse('dist/content')
   const memory =

@@ -17,7 +17,7 @@ type Solver = typeof import('../../src/course/cases/solve-case.ts') &
 
 /** The release's own code, so that the answers are those that its learners saw. */
 const solverOf = async ({ folder }: BuiltRelease): Promise<Solver> => {
-  const modules = ['course/cases/solve-case', 'course/play/gradable-question', 'lab/tasks/lab-evaluator']
+  const modules = ['course/cases/solve-case', 'course/play/gradable-question', 'engine/lab/tasks/lab-evaluator']
   const contents = modules.map(name => `export * from './src/${name}.ts'`).join('\n')
   const outfile = resolve('node_modules/.cache/netsplit/released-solver.cjs')
   await build({ stdin: { contents, resolveDir: folder }, outfile, bundle: true, platform: 'node' })

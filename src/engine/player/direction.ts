@@ -63,7 +63,7 @@ interface Prediction extends Staging {
   readonly seen: readonly string[]
 }
 
-/** The learner's experiment plays until things are at rest. `hands-on/rest.ts` finds out when that is. */
+/** The learner's experiment plays until things are at rest. `experiment/rest.ts` finds out when that is. */
 interface Experiment extends Staging {
   readonly kind: 'experiment'
   /** In ascending order. The last is the moment of rest. */

@@ -74,7 +74,7 @@ export type KeyScope =
   | 'question'
   | 'quiz'
   | 'experiment'
-  | 'experiment'
+  | 'free-experiment'
   | 'attack'
   | 'what-if'
   | 'list'
@@ -136,7 +136,7 @@ export const keymap: readonly KeyBinding[] = [
   ...list('experiment', 'home end', "the story's start or end"),
   bind('experiment', 'u', 'undo', 'undo or redo'),
   bind('experiment', 'U', 'redo', 'undo or redo'),
-  bind('experiment', '!', 'restart', 'replay with your faults in place'),
+  bind('free-experiment', '!', 'restart', 'replay with your faults in place'),
   bind('attack', '!', 'restart', 'start this run again'),
   bind('attack', 't', 'tip', 'a tip for the goal'),
   bind('experiment', '&', 'what-if', 'what if? Change one thing'),

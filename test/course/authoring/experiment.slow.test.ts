@@ -48,7 +48,7 @@ panels:
 `
 
 const check = (handsOn: string) => {
-  const root = mkdtempSync(join(tmpdir(), 'netsplit-hands-on-'))
+  const root = mkdtempSync(join(tmpdir(), 'netsplit-experiment-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
   const folder = join(root, 'talks', 'room')
   mkdirSync(folder, { recursive: true })
@@ -106,7 +106,7 @@ test.each([
   ['a request', lab => lab.replace('do: cut(office|till)', 'do: read(bob price)'), 'choose another letter than p'],
   ['a second letter', lab => `${lab}screenLetters: { p: c }\n`, 'remove "screenLetters"'],
 ])("in today's format, lesson check rejects %s for p", async (_, edit, sentence) => {
-  const root = mkdtempSync(join(tmpdir(), 'netsplit-hands-on-'))
+  const root = mkdtempSync(join(tmpdir(), 'netsplit-experiment-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
   cpSync('lessons/template', root, { recursive: true })
   const folder = join(root, 'my-lessons', 'first-steps')

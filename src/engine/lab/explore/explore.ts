@@ -36,6 +36,7 @@ import { type InterruptibleComputation, runInnerComputation } from '../../check/
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
+import type { RequestCommand } from '../language/command.ts'
 import { explainSearchFailure } from '../run/explain-failure.ts'
 import { createRequestAction } from '../run/resolve-command.ts'
 import type { RunInputs } from '../run/run-state.ts'
@@ -43,7 +44,6 @@ import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink
 import { countInterleavings, type InterleavingCounts } from './count-interleavings.ts'
 import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
 import { commandsForPath } from './replay-path.ts'
-import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin, type SearchOrigin } from './search-origin.ts'
 import {
   findRunByTryingSeeds,

@@ -1,8 +1,6 @@
 import { expandKeyPress } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
-import type { Command, ScheduledCommand } from '../language/command.ts'
-
-export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
+import type { RequestCommand, ScheduledCommand } from '../language/command.ts'
 
 const isRequest = ({ do: command }: ScheduledCommand): boolean => command.verb === 'request'
 

@@ -1,9 +1,8 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { Lab } from '../definition/lab.ts'
-import type { ScheduledCommand } from '../language/command.ts'
+import type { RequestCommand, ScheduledCommand } from '../language/command.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
-import type { RequestCommand } from './requests.ts'
 
 /** How many seeds are tried to make the simulator show a finding. A rough choice. */
 export const MAX_SEED_ATTEMPTS = 300

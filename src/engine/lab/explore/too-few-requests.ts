@@ -2,9 +2,9 @@ import type { FindingName } from '../../check/finding.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import { requestMadeBy } from '../../sim/operations.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
+import type { RequestCommand } from '../language/command.ts'
 import { runLab } from '../runner/run-lab.ts'
 import type { ExploreOptions } from './explore.ts'
-import type { RequestCommand } from './requests.ts'
 
 type Request = Pick<Operation, 'kind'>
 

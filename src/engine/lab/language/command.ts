@@ -71,6 +71,8 @@ export type Command =
   /** Adds a rule to that routine. `situation` is a `Situation.id`, or null for the next situation that has no rule. */
   | { readonly verb: 'choose'; readonly choice: string; readonly situation: string | null }
 
+export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
+
 export const isHealOfAllLinks = (command: Command): boolean => command.verb === 'heal' && command.sides.length === 0
 
 /**

@@ -3,6 +3,7 @@ import { type NodeId, nodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
+import type { RequestCommand } from '../../lab/language/command.ts'
 import { formatCommand } from '../../lab/language/command-text.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
@@ -11,7 +12,7 @@ import type { RunView } from '../../lab/run/run-view.ts'
 import type { Baseline } from '../../lab/scene/baseline.ts'
 import { requestTemplate } from '../../lab/story/selection.ts'
 import { formatSentence, placeholdersIn, toPlaceholderValues } from '../../lab/story/sentence.ts'
-import { type PersonKey, type RequestCommand, requestsIn } from './plan.ts'
+import { type PersonKey, requestsIn } from './plan.ts'
 
 const MAX_KEYS = 3
 /** The letters that neither the app nor the fault lists use, in order of preference. */

@@ -9,7 +9,13 @@ import type { Departures, Lab } from '../../lab/definition/lab.ts'
 import { namedForSettings } from '../../lab/definition/named-for-settings.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { repairOf } from '../../lab/faults/fault-table.ts'
-import { type Command, type CommandTiming, type ScheduledCommand, verbOf } from '../../lab/language/command.ts'
+import {
+  type Command,
+  type CommandTiming,
+  type RequestCommand,
+  type ScheduledCommand,
+  verbOf,
+} from '../../lab/language/command.ts'
 import type { Condition } from '../../lab/language/condition.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { MessageSelector } from '../../lab/language/message-selector.ts'
@@ -226,8 +232,6 @@ export function* rehearse({ baseline, moves, people }: Scene, settings: KnobSett
   })
   return { baseline, ...(yield* session.advanceInSlices(untilUs)).recorded }
 }
-
-export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
 
 export const requestsIn = (lab: Lab, ...commands: readonly Command[]): readonly RequestCommand[] =>
   partsOf(lab, commands).filter(part => part.verb === 'request')

@@ -33,7 +33,7 @@ const openSandboxTask = ({ preset, partitioned: { session } }: SimulatedSystem):
     session.lab,
     { commands: session.commands },
     {
-      experiments: tasksOf(session.lab.goals),
+      tasks: tasksOf(session.lab.goals),
       demo: {
         title: session.lab.goals[0]?.description ?? 'The experiment',
         about: `Alice and n1 are cut off, and later the network heals. ${preset.description}`,
@@ -58,7 +58,7 @@ export const onAtlasSystemKey = (
   if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openSandboxTask(simulatedSystem) } }
   if (Object.hasOwn(FAULT_KEYS, key.id)) {
     const { lab } = simulatedSystem.partitioned.session
-    const fresh = initialSandboxState(lab, {}, { experiments: tasksOf(lab.goals) })
+    const fresh = initialSandboxState(lab, {}, { tasks: tasksOf(lab.goals) })
     const { state: sandbox, ...rest } = onSandboxKey(fresh, key, context)
     return { ...rest, state, opens: { kind: 'sandbox', state: sandbox } }
   }

@@ -4,6 +4,7 @@ import { isAwaitingReply, isRead, type Operation } from '../../../engine/kernel/
 import { hasWorkload } from '../../../engine/lab/definition/has-workload.ts'
 import { labKeyBindingOf, partsOf } from '../../../engine/lab/definition/key-press.ts'
 import { screenLetterOf } from '../../../engine/lab/definition/screen-letter.ts'
+import type { RequestCommand } from '../../../engine/lab/language/command.ts'
 import { type Command, verbOf } from '../../../engine/lab/language/command.ts'
 import type { Condition } from '../../../engine/lab/language/condition.ts'
 import { matchesMessage } from '../../../engine/lab/language/message-selector.ts'
@@ -13,13 +14,7 @@ import type { RunView } from '../../../engine/lab/run/run-view.ts'
 import { goalPartStates } from '../../../engine/lab/tasks/goal-parts.ts'
 import { whyGoalIsUnreachable } from '../../../engine/lab/tasks/unreachable-goal.ts'
 import { lastingFaultsOf } from '../../../engine/player/experiment/faults.ts'
-import {
-  logEntryOf,
-  moveOf,
-  type PersonKey,
-  type RequestCommand,
-  requestsIn,
-} from '../../../engine/player/experiment/plan.ts'
+import { logEntryOf, moveOf, type PersonKey, requestsIn } from '../../../engine/player/experiment/plan.ts'
 import { whyMoveIsRefused } from '../../../engine/player/refusals.ts'
 import { describeOpenRequests } from '../../../engine/player/under-way.ts'
 import { FAULT_KEYS } from '../lesson/fault-keys.ts'

@@ -94,7 +94,7 @@ export const layOutExperiment = (state: ExperimentRun, parts: ViewParts, context
   const textRows = Math.min(pane.rows, room.rows) - head.length
   const latestAction =
     !state.list && latestActionAbove(state, lines, { ...room, rows: textRows - pinned.length }, theme)
-  const id = `hands-on ${state.past.length} ${state.run.session.nowUs} ${state.list?.letter} ${state.showsText}`
+  const id = `experiment ${state.past.length} ${state.run.session.nowUs} ${state.list?.letter} ${state.showsText}`
   return {
     head,
     text: {

@@ -152,7 +152,7 @@ const computeView = (state: ExperimentState, context: ScreenContext): Experiment
   const { stage, areNotesAside } = fillSideColumn(state, stageOf(state), context)
   const parts: ViewParts = {
     stage,
-    stageId: `hands-on ${state.showsMap}`,
+    stageId: `experiment ${state.showsMap}`,
     controlsAcross: () => controlsAcrossOf(controlsOf(state), theme, peopleHintsOf(state)),
     keepsGapAboveKeys: !isAttack(state),
     wordsIn: (room, isLow) =>

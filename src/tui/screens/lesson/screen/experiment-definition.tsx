@@ -23,7 +23,7 @@ const onKey = (state: ExperimentState, key: PressedKey, context: ScreenContext):
 
 export const experimentDefinition: Define<ExperimentState, ExperimentTransition> = (state, context) => ({
   keys: {
-    scopes: ['experiment', isAttack(state) ? 'attack' : 'experiment'],
+    scopes: ['experiment', isAttack(state) ? 'attack' : 'free-experiment'],
     onKey: key => onKey(state, key, context),
     handlesEscape: () => true,
     nextView: () => {
