@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { gunzipSync, gzipSync } from 'node:zlib'
 
-// The measurement behind the constants of src/engine/protocols/api/payload.ts. Chance fills the samples; their shape is what
-// counts.
+// The measurement behind the constants of src/engine/protocols/api/payload.ts. Chance fills the samples; their shape
+// is what counts.
 
 const WORDS =
   'the of and to in is that for it as was with be by on not he his but at are this have from or had an they which one'.split(

@@ -78,8 +78,8 @@ const lost = (seeds: number): void => {
 }
 
 /**
- * `npm run bench verdicts [correct|anything|calm|broken|lost] [SEEDS]`: the properties of test/engine/lab/properties.ts and
- * lost-writes.ts, by default all five. `ONLY` picks labs and configurations.
+ * `npm run bench verdicts [correct|anything|calm|broken|lost] [SEEDS]`: the properties of test/engine/lab/properties.ts
+ * and lost-writes.ts, by default all five. `ONLY` picks labs and configurations.
  */
 export const main = (args: readonly string[]): void => {
   const all = Object.entries({ correct, anything, calm, broken, lost })

@@ -8,9 +8,9 @@ import {
   createShopLabDefinition,
   fillDbPlaceholders,
   fillDbPlaceholdersInAction,
-  type OperatorAction,
   REMEDIES,
   type RemedyName,
+  type ShopAction,
 } from './shop.ts'
 import {
   type CompletedCustomerRequest,
@@ -28,7 +28,7 @@ export interface IncidentSimulation {
   /** The actions of colleagues, and those of the learner. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string; readonly isAutomatic?: boolean }[]
   /** Undoes the latest remedy, if that could do harm. */
-  readonly rollback: OperatorAction | undefined
+  readonly rollback: ShopAction | undefined
   /** The first aid that is in force, if it has to end before the incident is over. */
   readonly stopgap: Mitigation | null
 }
@@ -115,11 +115,11 @@ export const playUntilAlert = (start: IncidentSimulation): Sliced<IncidentSimula
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation =>
   runToCompletion(playUntilAlert(createIncidentSimulation(incident)))
 
-const changeLogEntryOf = ({ description }: OperatorAction): string => `You: ${description}`
+const changeLogEntryOf = ({ description }: ShopAction): string => `You: ${description}`
 
 const applyActions = (
   simulation: IncidentSimulation,
-  applied: readonly OperatorAction[],
+  applied: readonly ShopAction[],
   { isAutomatic = false } = {},
 ): Sliced<IncidentSimulation> => {
   const { nowMs } = simulation
@@ -137,7 +137,7 @@ const applyActions = (
   )
 }
 
-const endStopgap = ({ stopgap }: IncidentSimulation): readonly OperatorAction[] => (stopgap?.undo ? [stopgap.undo] : [])
+const endStopgap = ({ stopgap }: IncidentSimulation): readonly ShopAction[] => (stopgap?.undo ? [stopgap.undo] : [])
 
 /** This takes a round of its own, so that a backlog that the remedy caused does not spoil the next action. */
 function* rollBackRemedy(simulation: IncidentSimulation): Sliced<IncidentSimulation> {
@@ -166,7 +166,7 @@ export function* playRemedy(
 }
 
 /** First aid, which needs no diagnosis. With an `undo` it is a stopgap: it can hide a fault, but repairs nothing. */
-export interface Mitigation extends OperatorAction {
+export interface Mitigation extends ShopAction {
   /** The db that it takes out of rotation. */
   readonly drains?: string
   /** What the learner can conclude if it does not help. */
@@ -179,7 +179,7 @@ export const hasFirstAid = ({ cause }: Incident): boolean => cause.affects === '
 /** Undoing a colleague's change is a decoy, because those changes did not cause the incident. */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   if (!hasFirstAid(incident)) return []
-  const wasApplied = (action: OperatorAction): boolean =>
+  const wasApplied = (action: ShopAction): boolean =>
     changeLog.some(({ description }) => description === changeLogEntryOf(action))
   return [
     ...incident.dbs.map(db => ({

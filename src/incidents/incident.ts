@@ -7,9 +7,9 @@ import {
   FALSE_LEADS,
   fillDbPlaceholders,
   fillDbPlaceholdersInAction,
-  type OperatorAction,
   REMEDIES,
   type RemedyName,
+  type ShopAction,
 } from './shop.ts'
 
 /**
@@ -29,7 +29,7 @@ export interface Incident {
   readonly cartIntervalMs: number
   readonly paymentIntervalMs: number
   /** Harmless operator actions, such as a release, that shortly precede the fault and so mislead the learner. */
-  readonly falseLeads: readonly (OperatorAction & { readonly atMs: number })[]
+  readonly falseLeads: readonly (ShopAction & { readonly atMs: number })[]
   /** A shuffled list with every cause that affects the same part of the shop as the true cause. */
   readonly candidateCauses: readonly IncidentCause[]
 }

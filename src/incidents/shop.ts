@@ -65,7 +65,7 @@ export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition =
 })
 
 /** Something that the learner or a colleague does to the shop, such as a restart or a release. */
-export interface OperatorAction {
+export interface ShopAction {
   readonly description: string
   /**
    * The lab commands that carry out the action. They may contain these placeholders:
@@ -74,10 +74,10 @@ export interface OperatorAction {
    * - `$behind` (only in the learner's fixes): by how many ms the clock of `$db` is behind.
    */
   readonly script: string
-  readonly undo?: OperatorAction
+  readonly undo?: ShopAction
 }
 
-const setting = (knob: string, description: string): OperatorAction => ({
+const setting = (knob: string, description: string): ShopAction => ({
   description,
   script: `set(${knob}=on)`,
   undo: { description: 'Roll the last remedy back', script: `set(${knob}=off)` },
@@ -116,7 +116,7 @@ export const REMEDIES = {
   longQueue: setting('longQueue', "Lengthen the bank's queue"),
   // Undoes the fault `address(bank none)` of causes.ts, so that messages reach the bank again.
   refreshBankAddress: { description: "Flush pay's caches", script: 'address(bank bank)' },
-} as const satisfies { readonly [name: string]: OperatorAction }
+} as const satisfies { readonly [name: string]: ShopAction }
 
 export type RemedyName = keyof typeof REMEDIES
 
@@ -127,21 +127,17 @@ export const isRemedyForOneDb = (name: RemedyName): boolean => REMEDIES[name].de
 export const fillDbPlaceholders = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-export const fillDbPlaceholdersInAction = (
-  action: OperatorAction,
-  db: string,
-  dbs: readonly string[],
-): OperatorAction => ({
+export const fillDbPlaceholdersInAction = (action: ShopAction, db: string, dbs: readonly string[]): ShopAction => ({
   description: fillDbPlaceholders(action.description, db, dbs),
   script: fillDbPlaceholders(action.script, db, dbs),
   ...(action.undo && { undo: fillDbPlaceholdersInAction(action.undo, db, dbs) }),
 })
 
 /** Saturates the link to the dbs. `backup` is a client whose writes are bulk transfers. */
-export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
+export const DAILY_BACKUP: ShopAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
 /** Harmless actions that colleagues take shortly before the alert, and that therefore look like possible causes. */
-export const FALSE_LEADS: readonly OperatorAction[] = [
+export const FALSE_LEADS: readonly ShopAction[] = [
   {
     description: 'Lena releases a new version of pay',
     script: 'set(newPayRelease=on)',

@@ -3,7 +3,7 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
 /** The two numbers of "page 3 of 9". */
-export interface PageCount {
+export interface PagePlace {
   readonly position: number
   readonly count: number
 }
@@ -31,7 +31,7 @@ export const displayedPageNumber = (lesson: Lesson, page: Pick<Page, 'id'>): num
 export const pageWithNumber = (lesson: Lesson, number: number): Page | undefined => numberedPages(lesson)[number - 1]
 
 /** The page's position on the main path or, for an optional page, among the optional ones. */
-export const pagePosition = (lesson: Lesson, page: Page): PageCount => {
+export const pagePosition = (lesson: Lesson, page: Page): PagePlace => {
   const [number, main] = [displayedPageNumber(lesson, page), displayedPageCount(lesson)]
   return page.optional
     ? { position: number - main, count: numberedPages(lesson).length - main }

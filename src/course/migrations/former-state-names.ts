@@ -12,7 +12,7 @@ type FormerNamesByField = { readonly [field: string]: readonly string[] }
  * Fields of the protocols' states, each with the names that it had in earlier releases. Stored labs and run codes name
  * such fields in `corrupt` and `flip` faults.
  *
- * The folders of `src/engine/protocols/` only show who owns an entry, because a protocol's state can contain parts from other
+ * The protocols' folders only show who owns an entry, because a protocol's state can contain parts from other
  * folders. An old name such as `taken` may be listed under several fields, and then stands for whichever of them the
  * node's state has. That is why the names are looked up during the run, and not replaced in the text.
  */

@@ -41,13 +41,13 @@ export interface ChangeRoles {
 }
 
 /** The machines that get a bad release, and the part that they then cannot reach. */
-export interface Rollout {
+export interface LoggedRollout {
   readonly machines: readonly string[]
   readonly callee: string
 }
 
 export interface IncidentScene extends ShopSettings {
-  readonly rollout: Rollout
+  readonly rollout: LoggedRollout
 }
 
 interface Circumstances {

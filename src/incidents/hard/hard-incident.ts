@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { SeededRandom } from '../../engine/sim/seeded-random.ts'
 import { DECOYS, HARD_CAUSES, type HardCause, type HardSuspect } from './causes.ts'
-import { drawChanges, type IncidentScene, type LoggedChange, type Rollout } from './changes.ts'
+import { drawChanges, type IncidentScene, type LoggedChange, type LoggedRollout } from './changes.ts'
 import { type Coincidence, drawCoincidence } from './coincidences.ts'
 import { APPS, SMALL_SERVICES, TIGHT_CAPACITY_PER_S } from './ticket-shop.ts'
 
@@ -58,7 +58,7 @@ const drawOtherSuspects = (random: SeededRandom, cause: HardCause): readonly Har
  * Only a cold cache harms pages alone, and only a far primary orders alone. So that the pager does not name them, a bad
  * release harms about as many of just one kind.
  */
-const disguisedRollout = (seed: number): Rollout => {
+const disguisedRollout = (seed: number): LoggedRollout => {
   const random = new SeededRandom(seed, 'disguise')
   return { callee: random.choose(['cache', 'bank']), machines: random.shuffle(APPS).slice(0, 2).sort() }
 }

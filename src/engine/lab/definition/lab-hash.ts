@@ -4,7 +4,7 @@ import type { ProtocolRegistry } from './lab.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 
 /**
- * Increment this with every change to the simulator or to `src/engine/lab` that can alter a trace. It changes every lab's
+ * Increment this with every change to the simulator or to `lab/` that can alter a trace. It changes every lab's
  * hash, so older run codes warn that their runs may differ.
  */
 const SIMULATION_REVISION = 1

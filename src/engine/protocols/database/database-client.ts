@@ -31,7 +31,7 @@ import {
 } from '../options.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs, type VersionsRead } from './messages.ts'
-import { evaluateSteps, readSetOf, type Step, stepsOf } from './transaction-steps.ts'
+import { evaluateSteps, type RequestedStep, readSetOf, stepsOf } from './transaction-steps.ts'
 
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
@@ -64,7 +64,7 @@ type Config = ConfigOf<typeof databaseClientOptions>
 
 type OpenTransaction = {
   readonly request: ClientRequest
-  readonly steps: readonly Step[]
+  readonly steps: readonly RequestedStep[]
   readonly server: NodeId
   /** Whether it has asked for locks that it has yet to release. */
   locks: boolean

@@ -7,25 +7,25 @@ import { sum } from '../../kernel/sum.ts'
  * One step of a transaction. `f` is the step's function, as in Jepsen's histories: `r` reads, `w` writes, and `add`
  * reads a number and writes back that number plus `value`.
  */
-export type Step =
+export type RequestedStep =
   { readonly f: 'r'; readonly key: string } | { readonly f: 'w' | 'add'; readonly key: string; readonly value: number }
 
-type StepsWithReads = { readonly steps: readonly Step[]; readonly seen: { readonly [key: string]: number } }
+type StepsWithReads = { readonly steps: readonly RequestedStep[]; readonly seen: { readonly [key: string]: number } }
 
-const isStep = (step: Json | undefined): step is Step => {
+const isStep = (step: Json | undefined): step is RequestedStep => {
   if (typeof step !== 'object' || step === null || Array.isArray(step)) return false
   const { f, key, value } = step as JsonObject
   return typeof key === 'string' && (f === 'r' || ((f === 'w' || f === 'add') && typeof value === 'number'))
 }
 
 /** Null if the database, which stores only numbers, does not support the request. */
-export const stepsOf = ({ kind, key, input }: ClientRequest): readonly Step[] | null => {
+export const stepsOf = ({ kind, key, input }: ClientRequest): readonly RequestedStep[] | null => {
   const stepKindOf = { read: 'r', get: 'r', write: 'w', put: 'w', add: 'add', cas: null, append: null, txn: null }
   const steps: Json = kind === 'txn' ? input : [{ f: stepKindOf[kind], key, value: input ?? 1 }]
   return Array.isArray(steps) && steps.every(isStep) ? steps : null
 }
 
-export const readSetOf = (steps: readonly Step[]): readonly string[] => [
+export const readSetOf = (steps: readonly RequestedStep[]): readonly string[] => [
   ...new Set(steps.flatMap(({ f, key }) => (f === 'w' ? [] : [key]))),
 ]
 

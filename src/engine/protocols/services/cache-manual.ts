@@ -6,7 +6,7 @@
 import type { Choice, Manual } from '../../kernel/choice.ts'
 import { textFact } from '../../kernel/facts.ts'
 import { FACT_LABELS } from '../../kernel/trace-texts.ts'
-import type { CacheState, Out, Undecided } from './cache-state.ts'
+import type { CacheOutbox, CacheState, Undecided } from './cache-state.ts'
 import { answerCallers, askStore, fill, invalidate } from './cache-steps.ts'
 
 type Kind = Undecided['is']
@@ -17,8 +17,8 @@ const callOf = (undecided: Undecided) => (undecided.is === 'new write' ? undecid
 const settle = <K extends Kind>(
   kind: K,
   label: string,
-  take: (state: CacheState, undecided: UndecidedOf<K>, out: Out, now: number) => void,
-): Choice<CacheState, Out> => ({
+  take: (state: CacheState, undecided: UndecidedOf<K>, out: CacheOutbox, now: number) => void,
+): Choice<CacheState, CacheOutbox> => ({
   label,
   isPossible: ({ memory }) => memory.undecided?.[0]?.is === kind,
   take: (state, out, { now }) => take(state, state.memory.undecided!.shift() as UndecidedOf<K>, out, now),
@@ -30,7 +30,7 @@ const store = (label: string, ttlMsOf: (state: CacheState) => number | null) =>
     answerCallers(state.memory, pending, result, out)
   })
 
-export const cacheManual: Manual<CacheState, Out> = {
+export const cacheManual: Manual<CacheState, CacheOutbox> = {
   choices: {
     invalidate: {
       label: 'delete the entry',

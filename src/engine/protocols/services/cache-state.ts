@@ -51,14 +51,14 @@ export type CacheConfig = ConfigOf<typeof cacheOptions>
 export type OkResult = Extract<CallReply['result'], { outcome: 'ok' }>
 
 /** The whole result is kept, so that a hit returns the causal context that belongs to its value. */
-export type Entry = { readonly result: OkResult; readonly filledUs: number; readonly ttlUs: number | null }
+export type CacheEntry = { readonly result: OkResult; readonly filledUs: number; readonly ttlUs: number | null }
 
-export type Caller = Pick<Call, 'op' | 'attempt'> & { readonly from: NodeId }
+export type CacheCaller = Pick<Call, 'op' | 'attempt'> & { readonly from: NodeId }
 
 /** A call that the store has yet to answer. */
 export type Pending = {
   readonly call: Call
-  readonly callers: Caller[]
+  readonly callers: CacheCaller[]
   to: NodeId
   redirects: number
   /** False for a write, and for a read whose lease has been revoked. */
@@ -66,7 +66,7 @@ export type Pending = {
 }
 
 export type Undecided =
-  | { readonly is: 'new write'; readonly call: Call; readonly caller: Caller; hasInvalidated?: true }
+  | { readonly is: 'new write'; readonly call: Call; readonly caller: CacheCaller; hasInvalidated?: true }
   | { readonly is: 'saved write'; readonly pending: Pending; readonly result: OkResult; hasInvalidated?: true }
   | { readonly is: 'fetched value'; readonly pending: Pending; readonly result: OkResult }
 
@@ -78,11 +78,11 @@ export type CacheMemory = {
   store: NodeId | null
   /** Only with `nearestMisses`. */
   reader?: Reader
-  entries: { [key: string]: Entry }
+  entries: { [key: string]: CacheEntry }
   pending: { [attemptId: string]: Pending }
   /** What awaits a learner's choice, oldest first. Absent while the cache follows its own rules. */
   undecided?: Undecided[]
 }
 export type CacheTimer = `expire:${string}` | `timeout:${string}`
 export type CacheState = ProtocolState<CacheDisk, CacheMemory>
-export type Out = Outbox<ServiceMessage, CacheTimer>
+export type CacheOutbox = Outbox<ServiceMessage, CacheTimer>

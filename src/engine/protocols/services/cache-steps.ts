@@ -9,7 +9,7 @@ import { attemptIdOf } from '../shared/admission-record.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToTimerRange } from '../shared/timer.ts'
-import type { CacheMemory, CacheState, Caller, OkResult, Out, Pending } from './cache-state.ts'
+import type { CacheCaller, CacheMemory, CacheOutbox, CacheState, OkResult, Pending } from './cache-state.ts'
 import { serverForRead } from './nearest-reads.ts'
 
 const keysWrittenBy = (call: Call): readonly string[] => {
@@ -18,7 +18,7 @@ const keysWrittenBy = (call: Call): readonly string[] => {
   return (call.input as readonly JsonObject[]).filter(step => step?.f !== 'r').map(step => String(step?.key))
 }
 
-export const invalidate = (memory: CacheMemory, write: Call, out: Out): void => {
+export const invalidate = (memory: CacheMemory, write: Call, out: CacheOutbox): void => {
   for (const key of new Set(keysWrittenBy(write))) {
     delete memory.entries[key]
     out.cancelTimer(`expire:${key}`)
@@ -36,7 +36,7 @@ export const fill = (
   key: string,
   { result, ttlMs }: { readonly result: OkResult; readonly ttlMs: number | null },
   now: number,
-  out: Out,
+  out: CacheOutbox,
 ): void => {
   out.note(NOTE_TEXTS.cacheFill, { key, value: result.output })
   memory.entries[key] = { result, filledUs: now, ttlUs: ttlMs === null ? null : msToUs(ttlMs) }
@@ -48,7 +48,7 @@ export const answerCallers = (
   { self }: CacheMemory,
   { callers }: Pending,
   result: CallReply['result'],
-  out: Out,
+  out: CacheOutbox,
 ): void => {
   for (const caller of callers) replyToCall(self, out, caller.from, caller, result)
 }
@@ -63,7 +63,7 @@ const nodeForMiss = ({ disk, memory }: CacheState, now: number): NodeId | null =
   return spreadMisses ? (downstream[disk.fetches % downstream.length] ?? null) : memory.store
 }
 
-export const askStore = (state: CacheState, call: Call, caller: Caller, now: number, out: Out): void => {
+export const askStore = (state: CacheState, call: Call, caller: CacheCaller, now: number, out: CacheOutbox): void => {
   const { memory } = state
   const to = isRead(call) ? nodeForMiss(state, now) : memory.store
   if (to === null) {

@@ -34,15 +34,15 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { serverAfterTimeout } from '../shared/retry-policy.ts'
 import { cacheManual } from './cache-manual.ts'
 import type {
+  CacheCaller,
   CacheConfig,
   CacheDisk,
+  CacheEntry,
   CacheMemory,
+  CacheOutbox,
   CacheState,
   CacheTimer,
-  Caller,
-  Entry,
   OkResult,
-  Out,
   Pending,
   Undecided,
 } from './cache-state.ts'
@@ -52,7 +52,7 @@ import { recordReadAnswer } from './nearest-reads.ts'
 
 const MAX_REDIRECTS = 5
 
-const read = (state: CacheState, call: Call, caller: Caller, now: number, out: Out): void => {
+const read = (state: CacheState, call: Call, caller: CacheCaller, now: number, out: CacheOutbox): void => {
   const { disk, memory } = state
   const { key } = call
   const entry = lookup(memory.entries, key)
@@ -80,7 +80,7 @@ const awaitChoice = (memory: CacheMemory, undecided: Undecided): void => {
   memory.undecided = [...(memory.undecided ?? []), undecided]
 }
 
-const receiveCall = (state: CacheState, from: NodeId, call: Call, now: number, out: Out): void => {
+const receiveCall = (state: CacheState, from: NodeId, call: Call, now: number, out: CacheOutbox): void => {
   const { disk, memory } = state
   // If a duplicate were passed on, the store's answer to the original could be taken for a fresh one.
   if (wasAttemptAccepted(disk.admissions, call) || attemptIdOf(call) in memory.pending) return
@@ -97,14 +97,14 @@ const receiveCall = (state: CacheState, from: NodeId, call: Call, now: number, o
   }
 }
 
-const stopWaiting = (memory: CacheMemory, { call }: Pending, out: Out): void => {
+const stopWaiting = (memory: CacheMemory, { call }: Pending, out: CacheOutbox): void => {
   const id = attemptIdOf(call)
   delete memory.pending[id]
   out.cancelTimer(`timeout:${id}`)
 }
 
 /** A write without an answer may have taken effect, so it invalidates too. */
-const finish = (memory: CacheMemory, pending: Pending, out: Out): void => {
+const finish = (memory: CacheMemory, pending: Pending, out: CacheOutbox): void => {
   stopWaiting(memory, pending, out)
   if (memory.config.invalidate === 'after') invalidate(memory, pending.call, out)
 }
@@ -114,7 +114,7 @@ const fillIfAllowed = (
   { call: { key }, mayFill }: Pending,
   result: OkResult,
   now: number,
-  out: Out,
+  out: CacheOutbox,
 ): void => {
   const { ttlMs } = memory.config
   if (ttlMs === 0) return
@@ -125,7 +125,7 @@ const fillIfAllowed = (
 const moveOn = (memory: CacheMemory, failed: NodeId): NodeId | null =>
   serverAfterTimeout(failed, memory.store, memory.config.downstream)
 
-const followRedirect = (memory: CacheMemory, pending: Pending, to: NodeId | null, out: Out): void => {
+const followRedirect = (memory: CacheMemory, pending: Pending, to: NodeId | null, out: CacheOutbox): void => {
   memory.store = to ?? moveOn(memory, pending.to)
   if (memory.store === null || pending.redirects === MAX_REDIRECTS) {
     finish(memory, pending, out)
@@ -137,7 +137,7 @@ const followRedirect = (memory: CacheMemory, pending: Pending, to: NodeId | null
 }
 
 /** If the callers were told of the refusal, they would take it for the cache's own. */
-const handleRefusal = (memory: CacheMemory, pending: Pending, out: Out): void => {
+const handleRefusal = (memory: CacheMemory, pending: Pending, out: CacheOutbox): void => {
   const { downstream } = memory.config
   if (pending.redirects < Math.min(downstream.length - 1, MAX_REDIRECTS)) {
     followRedirect(memory, pending, serverAfterTimeout(pending.to, pending.to, downstream), out)
@@ -148,7 +148,7 @@ const handleRefusal = (memory: CacheMemory, pending: Pending, out: Out): void =>
   answerCallers(memory, pending, { outcome: 'fail', reason: ERROR_REASON }, out)
 }
 
-const receiveReply = (memory: CacheMemory, from: NodeId, reply: CallReply, now: number, out: Out): void => {
+const receiveReply = (memory: CacheMemory, from: NodeId, reply: CallReply, now: number, out: CacheOutbox): void => {
   const pending = memory.pending[attemptIdOf(reply)]
   const { result } = reply
   if (pending === undefined) out.note(NOTE_TEXTS.lateAnswer, { op: reply.op })
@@ -169,12 +169,12 @@ const receiveReply = (memory: CacheMemory, from: NodeId, reply: CallReply, now: 
   }
 }
 
-const expire = (memory: CacheMemory, key: string, out: Out): void => {
+const expire = (memory: CacheMemory, key: string, out: CacheOutbox): void => {
   out.note('expired', { key, value: lookup(memory.entries, key)?.result.output ?? null })
   delete memory.entries[key]
 }
 
-const giveUp = (memory: CacheMemory, pending: Pending | undefined, out: Out): void => {
+const giveUp = (memory: CacheMemory, pending: Pending | undefined, out: CacheOutbox): void => {
   if (pending === undefined) return
   out.note(NOTE_TEXTS.gaveUp, { op: pending.call.op })
   const { reader, config } = memory
@@ -183,7 +183,7 @@ const giveUp = (memory: CacheMemory, pending: Pending | undefined, out: Out): vo
   finish(memory, pending, out)
 }
 
-const on = (state: CacheState, event: NodeEvent<ServiceMessage, CacheTimer, CacheConfig>, out: Out): void => {
+const on = (state: CacheState, event: NodeEvent<ServiceMessage, CacheTimer, CacheConfig>, out: CacheOutbox): void => {
   const { memory } = state
   switch (event.type) {
     case 'message': {
@@ -213,7 +213,7 @@ const on = (state: CacheState, event: NodeEvent<ServiceMessage, CacheTimer, Cach
   }
 }
 
-const valueTextOf = ({ result: { output } }: Entry): string => (output === null ? 'nothing' : textOf(output))
+const valueTextOf = ({ result: { output } }: CacheEntry): string => (output === null ? 'nothing' : textOf(output))
 
 /** Entries are facts rather than `values`, because a cache is no replica: a write that only it holds is lost. */
 const view = ({ disk, memory }: CacheState): NodeView => ({

@@ -2,8 +2,9 @@
 //
 // The window is the range of lines in view. A mark takes its first row if there is more above, and its last row if
 // there is more below. Line numbers change when the text is wrapped again, so a position is stored as the number of
-// non-space characters from there to the end of the text. `ReadingPosition` stores where the window ends, and `windowOf` fills
-// the window upwards from there. So a window that shrinks, as it does for a verdict, loses only lines already shown.
+// non-space characters from there to the end of the text. `ReadingPosition` stores where the window ends, and
+// `windowOf` fills the window upwards from there. So a window that shrinks, as it does for a verdict, loses only lines
+// already shown.
 
 import { sum } from '../../../engine/kernel/sum.ts'
 import { type Line, line, lineWidth, plainText } from '../../terminal/line.ts'
