@@ -340,11 +340,9 @@ const createCourseHandlers = (
         }
       case 'schedule-review': {
         const { reviewScheduleOf } = await import('../../course/review/schedule.ts')
-        return {
-          type: 'review-scheduled',
-          schedule: reviewScheduleOf(course.index, effect.progress),
-          startsReview: effect.startsReview,
-        }
+        // Without saved progress, no question comes back.
+        const schedule = start.fresh ? [] : reviewScheduleOf(course.index, effect.progress)
+        return { type: 'review-scheduled', schedule, startsReview: effect.startsReview }
       }
       case 'load-mistakes':
         return { type: 'mistakes-loaded', mistakes: await computeBetweenKeys(loadMistakes(course, effect.misses)) }
