@@ -23,7 +23,8 @@ export interface Drop extends OfferedFault {
   /** The message's id in this run, or the kind of which the next one is meant. */
   readonly selector: MessageSelector
   /**
-   * Equal for messages with the same purpose between the same two roles. Unset for the next heartbeat or other upkeep.
+   * Equal for messages with the same purpose between the same two roles, unless only one serves a read. Unset for the
+   * next heartbeat or other upkeep.
    */
   readonly job?: string | undefined
 }
@@ -71,8 +72,10 @@ export const nameOfMessage = (message: MessageRecord, view: RunView): string => 
 
 const dropOf = (selector: MessageSelector): readonly Command[] => [{ verb: 'message', do: 'drop', selector }]
 
-const jobOf = (message: Flight, traffic: Traffic): string =>
-  `${roleOf(message.from, traffic)} ${roleOf(message.to, traffic)} ${message.info.purpose}`
+const jobOf = ({ from, to, info }: Flight, traffic: Traffic): string => {
+  const isRead = traffic.view.history.findLast(({ id }) => id === info.op)?.kind === 'read'
+  return `${roleOf(from, traffic)} ${roleOf(to, traffic)} ${info.purpose} ${isRead}`
+}
 
 /** The drop selects the message by its request, because an earlier fault would give its id to another message. */
 const dropOfSent = (message: Flight, traffic: Traffic, startUs: number): Drop => {
