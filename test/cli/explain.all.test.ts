@@ -310,7 +310,7 @@ test.each([
 ])('the term for "%s" is %s', (query, id) => expect(bestFor(query)).toBe(id))
 
 test('a word finds the page whose title spells it as two', async () => {
-  expect((await netsplit(['explain', 'catchup'])).out).toContain('Does a follower catch up?')
+  expect((await netsplit(['explain', 'longestlog'])).out).toContain('The longest log')
 })
 
 test.each(['takeaways', 'key takeaways'])('"%s" finds the page that has them', async query => {

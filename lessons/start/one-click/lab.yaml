@@ -30,7 +30,7 @@ panels:
       - { text: Alice clicked once and is charged twice, when: measure applied of bank = 2, tint: bad }
       - { text: "Alice is charged {applied of bank} times", when: see duplicate-applied, tint: bad }
       - { text: 'Alice sees "paid" after {latency of alice max|ms}', latest: alice.add ok }
-      - { text: Alice has given up, latest: alice.add unknown }
+      - { text: Alice cannot tell whether she has paid, latest: alice.add unknown }
       - { text: Alice has clicked Pay and waits, when: alice invoked }
       - Alice has not clicked Pay yet
     callerState: ["timeout {knob timeout}", "waits {option shop.timeoutMs}"]
