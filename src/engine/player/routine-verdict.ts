@@ -8,8 +8,8 @@ export const verdictOnCase = (trial: Trial, index: number): Verdict => {
   const { kind, session } = results[index]!
   if (resultOf(trial).kind === 'passed') return { kind: 'solved', text: goal.successExplanation ?? '' }
   if (kind !== 'failed') {
-    const here = kind === 'passed' ? 'This case goes well' : 'Your routine has no step for this case yet'
-    return { kind: 'open', text: `${here}, but case ${caseIndex + 1} fails. Press ${caseIndex + 1} to watch it.` }
+    const here = kind === 'passed' ? 'This case goes well' : 'You have not chosen for this case yet'
+    return { kind: 'open', text: `${here}, but another fails. Press ${caseIndex > index ? '↓' : '↑'} to get to it.` }
   }
   const reasons = reasonsForLoss(goal, session, session.ended)
   return { kind: 'lost', text: reasons[0]?.text ?? describeMiss(goal, session), reasons }

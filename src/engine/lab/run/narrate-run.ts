@@ -136,7 +136,7 @@ const narrateDelayedFault = (
   return withActionEntry(story, text, { name: nameOfFault(cause), atUs, index })
 }
 
-const NO_RULE = 'Your routine has no step for this situation'
+const NO_RULE = 'You have not chosen for this situation'
 
 /** A step of the learner's routine is told by its label. A repeat, such as another wait, adds nothing. */
 const narrateRoutine = (run: RunState, story: Story, { cause, atUs, index }: TraceEvent): Story => {

@@ -41,13 +41,14 @@ describe('a machine that the learner operates', () => {
     const trial = openWorker().press('2 1')
     expect(trial.words).toContain('Your choices are made.')
     expect(trial.play().lesson.run.session.runCode()).toContain('crash(w1)')
-    expect(trial.press('1').play().lesson.run.session.runCode()).not.toContain('crash(w1)')
+    expect(trial.press('1').play().lesson.run.session.runCode()).toContain('crash(w1)')
+    expect(trial.press('up').play().lesson.run.session.runCode()).not.toContain('crash(w1)')
   })
 
   it('says when the routine has repeated a choice by itself', () => {
     const trial = new Trial(bundledCourse).openPage('scaling/queues', 'be-the-queue')
-    expect(trial.press('1').words).not.toContain('by itself')
-    expect(trial.press('3').words).toContain('Your routine took 4 more steps by itself.')
+    expect(trial.press('1').words).not.toContain('repeated for you')
+    expect(trial.press('3').words).toContain('your choice was repeated for you: 4 more steps.')
   })
 
   it('does not list a single case', () => {
@@ -59,17 +60,18 @@ describe('a machine that the learner operates', () => {
 
   it('plays the case in which a lucky routine fails, and then says why', () => {
     const trial = openWorker().press('1')
-    expect(screenOf(trial)).toMatch(/tried in each case:.*1 ✓ no crash.*2 ✗ a crash after one step/s)
+    expect(screenOf(trial)).toMatch(/in each case.* {3}✓ no crash.*▸ ✗ a crash after one step/s)
     expect(trial.words).not.toContain('came back')
     expect(trial.play().words).toContain('✗ it is not repeated ✗ The message came back and looked new.')
     expect(reached(trial)).toEqual([])
   })
 
-  it('says which case a digit plays after a loss, how to choose again, and where a cross comes from', () => {
+  it('keeps the digits for choices after a loss, plays the cases with the arrows, and says where a cross comes from', () => {
     const trial = openWorker().press('1').play()
-    expect(trial.words).not.toContain('(case')
-    expect(trial.press('1').words).toContain('This is case 1. Press u to choose again.')
-    expect(trial.play().words).toMatch(/✗ it is not repeated \(case.2\) This case goes well/)
+    expect(trial.words).not.toContain('(other')
+    expect(trial.press('1').words).toContain('Your choices are made. Press u to choose again.')
+    expect(trial.press('up').play().words).toMatch(/✗ it is not repeated \(other.case\) This case goes well.* Press ↓/)
+    expect(trial.press('down').play().words).toContain('The message came back and looked new.')
   })
 
   it('does not call the end of a case the moment of the win', () => {
@@ -100,7 +102,8 @@ describe('a machine that the learner operates', () => {
 
   it('asks again in another case, only where the machine sees something new', () => {
     const trial = openWorker('no-key').press('2 1')
-    expect(trial.words).toContain('✓ That works in one case: no crash. In another, you have crashed and restarted.')
+    expect(trial.words).toContain('Case 1 went well: no crash. In case 2, you have crashed and restarted.')
+    expect(screenOf(trial)).toMatch(/what you know ─+ case 2 of 3/)
     expect(screenOf(trial)).toMatch(/done +nothing.*disk +hello is done.*4 skip the write/s)
     expect(screenOf(trial)).toMatch(/so far +restart after a crash/)
   })
@@ -145,7 +148,7 @@ describe('a machine that the learner operates', () => {
   it('shows the rows, the choices, the reason and the cases in a panel of 100x14', () => {
     const trial = openWorker('one-email', { columns: 100, rows: 14 })
     expect(screenOf(trial)).toMatch(/message +hello.*1 send the email.*2 send it with a key.*3 ack the message/s)
-    expect(screenOf(trial.press('1').play())).toMatch(/2 ✗ a crash after one step/)
+    expect(screenOf(trial.press('1').play())).toMatch(/▸ ✗ a crash after one step/)
     expect(trial.words).toContain('The message came back and looked new.')
   })
 
@@ -153,14 +156,14 @@ describe('a machine that the learner operates', () => {
     const trial = withTheme(openWorker(), { unicode: false })
     expect(screenOf(trial)).not.toMatch(/[^\n -~]/)
     expect(screenOf(trial.press('1').play())).toMatch(
-      /^[\n -~]*1 \+ no crash[\n -~]*2 x a crash after one step[\n -~]*$/,
+      /^[\n -~]* \+ no crash[\n -~]*> x a crash after one step[\n -~]*$/,
     )
   })
 
   it('gives a screen reader the rows and the verdicts in words', () => {
     const trial = withTheme(openWorker(), { unicode: true, screenReader: true }).press('3')
     expect(screenOf(trial)).toMatch(/What you know: message: hello; done: acked\.\nSo far: ack the message\.\n +1 send/)
-    expect(screenOf(trial.press('1').play())).toMatch(/1 no crash: passed\n +2 a crash after one step: failed/)
+    expect(screenOf(trial.press('1').play())).toMatch(/ no crash: passed\n +a crash after one step: failed/)
   })
 
   it("keeps the goal under a projector's picture, and no tick beside a dilemma that has been found", () => {

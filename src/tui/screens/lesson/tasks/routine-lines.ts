@@ -52,19 +52,19 @@ export const describeSinceLastChoice = (trial: Trial): string | null => {
   if (ended === caseIndex) {
     const repeats = ruledStepsIn(trial) - ruledStepsIn(previous) - 1
     if (repeats === 0) return null
-    const steps = formatCount(repeats, 'more step')
-    return `Your routine took ${steps} by itself. It repeats a choice whenever things look the same.`
+    return `Where things looked as before, your choice was repeated for you: ${formatCount(repeats, 'more step')}.`
   }
-  const outcome = results[ended]!.kind === 'passed' ? '✓ That works' : 'That fails'
-  const past = `${outcome} in one case: ${goal.machine.cases[ended]!.description}.`
-  if (byHandIn(trial)?.hasCrashed) return `${past} In another, you have crashed and restarted. What now?`
-  if (ruledStepsIn(trial) === 0) return `${past} This is a new case.`
-  return `${past} This is a new case, after the same choices.`
+  const outcome = results[ended]!.kind === 'passed' ? 'went well' : 'failed'
+  const past = `Case ${ended + 1} ${outcome}: ${goal.machine.cases[ended]!.description}.`
+  const now = `In case ${caseIndex + 1}, you`
+  if (byHandIn(trial)?.hasCrashed) return `${past} ${now} have crashed and restarted.`
+  return ruledStepsIn(trial) === 0 ? `${past} ${now} start afresh.` : `${past} ${now} have done the same so far.`
 }
 
 /** The machine's own view. What has changed since the learner's last choice stands out. */
 export const situationPanel = (trial: Trial, { rows }: Situation): Panel => {
-  const { previous, goal } = trial
+  const { previous, goal, caseIndex, results } = trial
+  const place = results.length > 1 ? `case ${caseIndex + 1} of ${results.length}` : ''
   const before = previous && openSituationOf(previous)?.rows
   const headings = [RECALL_HEADING, ...goal.machine.knows.map(({ heading }) => sanitizeLine(heading))]
   const headingColumns = Math.max(...headings.map(heading => stringWidth(heading)))
@@ -92,7 +92,7 @@ export const situationPanel = (trial: Trial, { rows }: Situation): Panel => {
       return { min, ideal: min + MAX_RECALLED_STEPS, max: min + MAX_RECALLED_STEPS }
     },
     draw: (columns, height, theme) => {
-      const known = [drawPanelHeading(TITLE, '', columns, theme), ...rowLines(columns)].slice(0, height)
+      const known = [drawPanelHeading(TITLE, place, columns, theme), ...rowLines(columns)].slice(0, height)
       return [...known, ...recallLines(taken.length, columns, height - known.length)]
     },
     describe: () => [
@@ -106,7 +106,9 @@ const CASE_RESULTS = { passed: true, failed: false, asks: undefined } as const
 
 /** Without it, the cases would read as marks on the choices, whose place they take. */
 export const headingOfControls = ({ task: { trial } }: RoutineState): string | null =>
-  trial && !openSituationOf(trial) && casesToWatchOf(trial).length > 0 ? 'your choices, tried in each case:' : null
+  trial && !openSituationOf(trial) && casesToWatchOf(trial).length > 0
+    ? 'your choices in each case (↑↓ shows one):'
+    : null
 
 /** The choices while the learner operates the machine, and after the verdict the cases. */
 export const numberedControls = (
@@ -124,17 +126,16 @@ export const numberedControls = (
   return casesToWatchOf(trial).map(({ kind }, index) => {
     const description = sanitizeLine(goal.machine.cases[index]!.description)
     const text = theme.screenReader
-      ? line(`${description}: ${kind === 'asks' ? 'undecided' : kind}`)
+      ? line(`${description}: ${kind === 'asks' ? 'undecided' : kind}${index === shownCase ? ', shown' : ''}`)
       : [...conditionMark(CASE_RESULTS[kind], theme), ...line(description, index === shownCase ? 'selected' : 'plain')]
-    return { key: `${index + 1}`, text }
+    return { key: index === shownCase && !theme.screenReader ? theme.glyph.now : ' ', text }
   })
 }
 
-/** A cross that another case has earned would look false beside the picture, so it names that case. */
+/** A cross that another case has earned would look false beside the picture, so it says so. */
 const describeStep = (step: GoalPart, judged: Trial | null, shownCase: number): string => {
-  const breaking = judged?.results.flatMap((result, index) => (breaksStep(result, step) ? index : [])) ?? []
-  const isElsewhere = breaking.length > 0 && !breaking.includes(shownCase)
-  return isElsewhere ? `${step.description} (case\u00a0${breaking[0]! + 1})` : step.description
+  const breaks = judged?.results.map(result => breaksStep(result, step)) ?? []
+  return breaks.includes(true) && !breaks[shownCase] ? `${step.description} (other\u00a0case)` : step.description
 }
 
 /**

@@ -8,8 +8,6 @@ export interface RoutineTask extends TaskOf<'routine'> {
   readonly isReached: boolean
   /** The index of the case on the stage, once there is a verdict. */
   readonly shownCase: number
-  /** Whether that case still plays for the first time. A digit was then meant for a choice, and is refused. */
-  readonly isFirstShowing: boolean
   /** In a dilemma, the indexes of the steps that some routine has kept. */
   readonly keptSteps: readonly number[]
   readonly tipsShown: number

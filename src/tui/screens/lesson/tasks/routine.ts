@@ -15,7 +15,6 @@ import { isPlaying } from '../../../../engine/player/playback-state.ts'
 import { keptStepsOf, numberedChoicesOf, verdictOnCase } from '../../../../engine/player/routine-verdict.ts'
 import type { Verdict } from '../../../../engine/player/verdict.ts'
 import type { KeyAction, PressedKey } from '../../../widgets/keymap.ts'
-import { digitsUpTo } from '../../../widgets/prose/numbered-options.ts'
 import { resetSkipWarning, withTaskChanges } from '../page-state.ts'
 import { GOAL_IS_OPEN, solvedPaneOf } from './goal.ts'
 import { nextTrialOf } from './next-trials.ts'
@@ -68,9 +67,7 @@ const verdictOn = (task: RoutineTask, trial: Trial): Verdict | null => {
 /** The reason waits until the case has been played. */
 const judge = (state: RoutineState): Transition => {
   const { task, run } = state
-  if (task.trial === null || isPlaying(run)) return { state: { ...state, verdict: null } }
-  const judged = { ...state, verdict: verdictOn(task, task.trial) }
-  return { state: task.isFirstShowing ? withTaskChanges(judged, { isFirstShowing: false }) : judged }
+  return { state: { ...state, verdict: task.trial === null || isPlaying(run) ? null : verdictOn(task, task.trial) } }
 }
 
 /** The verdict's case is played, unless the learner has just won that very case by hand. */
@@ -81,7 +78,7 @@ const withTrial = (state: RoutineState, trial: Trial): RoutineState => {
   const isWonByHand = kind === 'passed' && trial.previous?.caseIndex === trial.caseIndex
   const shown = kind === 'asks' ? run : isWonByHand ? jumpToStop(showResult(run)) : playStageRun(run)
   const next = { ...resetSkipWarning(state), run: shown, stageMode: 'default' } as const
-  return judge(withTaskChanges(next, { trial, shownCase: trial.caseIndex, keptSteps, isFirstShowing: true })).state
+  return judge(withTaskChanges(next, { trial, shownCase: trial.caseIndex, keptSteps })).state
 }
 
 const isWon = ({ task }: RoutineState): boolean => hasFoundDilemma(task) || resultOf(task.trial!).kind === 'passed'
@@ -98,30 +95,25 @@ const withCredit = (state: RoutineState): Transition => {
 const showSolution = (state: RoutineState): RoutineState =>
   trialsOfSolution(state.lab, state.task.goal).reduce(withTrial, state)
 
-const playCase = (state: RoutineState, index: number): Transition => {
-  const run = playStageRun(runOfTriedCase(state.task.trial!, index, currentPageOf(state)))
+const playCaseBeside = (state: RoutineState, step: 1 | -1): Transition => {
+  const { trial, shownCase } = state.task
+  const index = (shownCase + step + trial!.results.length) % trial!.results.length
+  const run = playStageRun(runOfTriedCase(trial!, index, currentPageOf(state)))
   return { state: withTaskChanges({ ...state, run, verdict: null }, { shownCase: index }), focus: 'stage' }
 }
 
-const digitsOf = (trial: Trial): readonly number[] =>
-  openSituationOf(trial) ? numberedChoicesOf(trial).map(({ digit }) => digit) : digitsUpTo(casesToWatchOf(trial).length)
+const digitsOf = (trial: Trial): readonly number[] => numberedChoicesOf(trial).map(({ digit }) => digit)
 
 const describeDigits = (trial: Trial): string => joinWithOr(digitsOf(trial).map(String))
 
 const onDigit = (state: RoutineState, { id }: PressedKey): Transition | null => {
   if (!/^\d$/.test(id)) return null
   const trial = state.task.trial!
-  if (openSituationOf(trial) !== null) {
-    const chosen = numberedChoicesOf(trial).find(({ digit }) => digit === Number(id))
-    if (chosen === undefined) return { state, notice: `You cannot choose ${id} now. Press ${describeDigits(trial)}.` }
-    return { ...withCredit(withTrial(state, nextTrialOf(trial, chosen.choice))), focus: 'stage' }
-  }
-  const wayBack = isWon(state) ? '' : ' Press u to choose again.'
-  if (state.task.isFirstShowing || digitsOf(trial).length === 0)
-    return { state, notice: `Your choices are made.${wayBack}` }
-  if (digitsOf(trial).includes(Number(id)))
-    return { ...playCase(state, Number(id) - 1), notice: `This is case ${id}.${wayBack}` }
-  return { state, notice: `Press ${describeDigits(trial)} to watch a case.` }
+  if (openSituationOf(trial) === null)
+    return { state, notice: `Your choices are made. Press ${isWon(state) ? '! to try others' : 'u to choose again'}.` }
+  const chosen = numberedChoicesOf(trial).find(({ digit }) => digit === Number(id))
+  if (chosen === undefined) return { state, notice: `You cannot choose ${id} now. Press ${describeDigits(trial)}.` }
+  return { ...withCredit(withTrial(state, nextTrialOf(trial, chosen.choice))), focus: 'stage' }
 }
 
 const describeWayToChoose = (trial: Trial): string => {
@@ -144,7 +136,9 @@ const onRunAction = (state: RoutineState, action: KeyAction): Transition | null 
     if (trial.previous === null) return { state, notice: 'You have not chosen anything yet.' }
     return { state: withTrial(state, action === 'undo' ? trial.previous : firstTrialOf(trial)) }
   }
-  return openSituationOf(trial) && { state, notice: describeWayToChoose(trial) }
+  if (openSituationOf(trial) !== null) return { state, notice: describeWayToChoose(trial) }
+  const choosesCase = (action === 'up' || action === 'down') && casesToWatchOf(trial).length > 0
+  return choosesCase ? playCaseBeside(state, action === 'down' ? 1 : -1) : null
 }
 
 const openGoal = ({ task }: RoutineState): RoutineTask['goal'] | undefined => (task.isReached ? undefined : task.goal)
@@ -154,7 +148,6 @@ export const routineKind: TaskKind<RoutineTask> = {
     ...task,
     isReached: lessonProgress(progress, lessonId).goals.has(task.goal.id),
     shownCase: task.trial?.caseIndex ?? 0,
-    isFirstShowing: false,
     keptSteps: [],
     tipsShown: 0,
   }),
@@ -211,9 +204,10 @@ export const routineKind: TaskKind<RoutineTask> = {
     const isOperating = situationOnPage(state) !== null
     if (trial === null || isPlaying(state.run) || (!isOperating && isWon(state))) return null
     const digits = digitsOf(trial).join(' ')
+    const hasCases = !isOperating && casesToWatchOf(trial).length > 0
     return [
       isOperating ? { key: digits, label: 'choose', isWayOn: true } : { key: '!', label: 'start again', isWayOn: true },
-      ...(isOperating || digits === '' ? [] : [{ key: digits, label: 'watch a case', short: 'cases', priority: 4.2 }]),
+      ...(hasCases ? [{ key: '↑↓', label: 'watch a case', short: 'cases', priority: 4.2 }] : []),
       ...(trial.previous === null ? [] : [{ key: 'u', label: 'undo', priority: 6 }]),
       ...(isReached ? [] : [{ key: 't', label: goal.tips.length > 0 ? 'tip' : 'solution', priority: 5.5 }]),
       enter,
