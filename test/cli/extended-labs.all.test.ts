@@ -35,8 +35,8 @@ test('every bundled lab can be built on, and keeps its hash', () => {
       { id, title: id },
       createLabEvaluator(),
     )
-    // Goals are not inherited, and one with an operated machine is part of the hash.
-    const base = { ...bundledCourse.lesson(id).lab, goals: [] }
+    // Goals and claims are not inherited, and a goal with an operated machine is part of the hash.
+    const base = { ...bundledCourse.lesson(id).lab, goals: [], claims: [] }
     expect(resolveLabWithBuiltIns(lab).hash(), id).toBe(resolveLabWithBuiltIns(base).hash())
   }
 })

@@ -54,8 +54,8 @@ test('every question, prediction and generated kind has both answers, a reply an
 
 test('a mistake has a page unless its question says that none explains it', () => {
   const withoutPage = mistakes.filter(({ page }) => page === null)
-  const unexplained = Object.values(course.index.explainingPages).filter(page => page === null)
-  expect(withoutPage).toHaveLength(unexplained.length)
+  const keyOf = ({ id }) => (id.startsWith('runs/') ? id.split(' ')[0] : id.replace(' ', '/'))
+  expect(withoutPage).toEqual(mistakes.filter(mistake => course.index.explainingPages[keyOf(mistake)] === null))
   expect(withoutPage.map(({ id }) => id)).toContain('fallacies signed-bytes')
 })
 

@@ -55,7 +55,7 @@ describe('after a mistake', () => {
     const lesson = bundledCourse.lesson('fallacies/latency')
     const pages = lesson.pages.map((page, at) => ({ ...page, skipped: at > 0 }))
     const workshop = courseWithOnlyLessons(bundledCourse, 'Short', [{ ...lesson, pages }])
-    expect(miss(lesson.id, 'nearer-app', workshop).press('1').words).toContain("GitHub's databases")
+    expect(miss(lesson.id, 'nearer-app', workshop).press('1').words).toContain('took over at GitHub')
     expect(textOf(miss(lesson.id, 'slowest-of-many', workshop))).not.toContain('Explained in')
   })
 

@@ -104,8 +104,8 @@ describe('the map', () => {
 
   it('counts the failures that the comparison counts', () => {
     const screen = whatIfScreen('challenges/releasing-safely', 'two-versions-at-once', 'pause(n3)@0 resume(n3)@1000')
-    expect(screen).toContain('81 of 88')
-    expect(screen).toContain('7 failed')
+    expect(screen).toMatch(/Failed requests +0 +1 /)
+    expect(screen).toContain(' 1 failed')
   })
 
   it('fits in a value and a status that are too wide', () => {
