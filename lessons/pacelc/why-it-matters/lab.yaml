@@ -1,7 +1,7 @@
 # A shop keeps four kinds of data in one database, and each request says how many replicas it needs.
 nodes:
   n1..n3: { role: store }
-  # Berlin writes likes (1), logins (2), carts (3) and bills (4). Lisbon reads the bills, and Chicago the rest.
+  # Berlin writes likes (1), prices (2), carts (3) and bills (4). Lisbon reads the bills, and Chicago the rest.
   eu1..eu4: { role: person, at: n1 }
   pia: { role: person, at: n2 }
   us1..us3: { role: person, at: n3 }
@@ -14,7 +14,7 @@ roles:
     config: { readRepair: off, antiEntropyMs: 0, minorityAnswer: error, replicaTimeoutMs: 250, requestTimeoutMs: 350 }
 groups:
   likes: [eu1, us1]
-  logins: [eu2, us2]
+  prices: [eu2, us2]
   carts: [eu3, us3]
   bills: [eu4, pia]
 network:
@@ -27,8 +27,8 @@ openAtMs: 150
 workloads:
   likes-changed: { clients: [eu1], ratePerS: 5, mix: { write: 1 }, keys: [likes], startMs: 200, count: 20 }
   likes-read: { clients: [us1], ratePerS: 5, mix: { read: 1 }, keys: [likes], startMs: 200, count: 20 }
-  logins-changed: { clients: [eu2], ratePerS: 5, mix: { write: 1 }, keys: [logins], startMs: 200, count: 20 }
-  logins-read: { clients: [us2], ratePerS: 5, mix: { read: 1 }, keys: [logins], startMs: 200, count: 20 }
+  prices-changed: { clients: [eu2], ratePerS: 5, mix: { write: 1 }, keys: [prices], startMs: 200, count: 20 }
+  prices-read: { clients: [us2], ratePerS: 5, mix: { read: 1 }, keys: [prices], startMs: 200, count: 20 }
   carts-changed: { clients: [eu3], ratePerS: 5, mix: { write: 1 }, keys: [carts], startMs: 200, count: 20 }
   carts-read: { clients: [us3], ratePerS: 5, mix: { read: 1 }, keys: [carts], startMs: 200, count: 20 }
   bills-changed: { clients: [eu4], ratePerS: 5, mix: { write: 1 }, keys: [bills], startMs: 200, count: 20 }
@@ -44,8 +44,8 @@ called: { n1: Berlin, n2: Lisbon, n3: Chicago, eu1: customers, us1: services, pi
 crowds:
   eu1: [a like, likes]
   us1: [a page view, page views]
-  eu2: [a login, logins]
-  us2: [a login check, login checks]
+  eu2: [a price edit, price edits]
+  us2: [a price check, price checks]
   eu3: [a cart edit, cart edits]
   us3: [a checkout, checkouts]
   eu4: [a bill edit, bill edits]
@@ -89,8 +89,8 @@ panels:
     requests:
       - { of: eu1, kind: write, label: like }
       - { of: us1, kind: read, label: see likes }
-      - { of: eu2, kind: write, label: log in }
-      - { of: us2, kind: read, label: check login }
+      - { of: eu2, kind: write, label: set price }
+      - { of: us2, kind: read, label: see price }
       - { of: eu3, kind: write, label: fill cart }
       - { of: us3, kind: read, label: check out }
       - { of: eu4, kind: write, label: edit bill }
@@ -103,9 +103,36 @@ panels:
           - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
           - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
+          - { text: "?", when: knob traffic=prices and faulty and did cut and not * ok after cut, tint: old }
           - { text: "{stale-reads of *} stale", when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
+    notes:
+      - - { text: "2 + 2 > 3: write and read meet in Lisbon.", when: knob traffic=likes and knob likes=two-two }
+        - { text: "3 + 1 > 3: write and read meet in Chicago.", when: knob traffic=likes and knob likes=all-one }
+        - { text: "1 + 3 > 3: write and read meet in Berlin.", when: knob traffic=likes and knob likes=one-all }
+        - { text: "1 + 1 < 3, so a read can miss a write.", when: knob traffic=likes }
+        - { text: "Carts: 1 + 1 < 3, so a read can miss an item.", when: knob traffic=carts-and-bills and knob carts=one-one }
+        - { text: "Carts: 2 + 2 > 3, and both wait.", when: knob traffic=carts-and-bills and knob carts=two-two }
+        - { text: "Carts: 3 + 1 > 3, and filling waits.", when: knob traffic=carts-and-bills and knob carts=all-one }
+        - { text: "Carts: 1 + 3 > 3, and the checkout waits.", when: knob traffic=carts-and-bills }
+        - ""
+      - - { text: "", when: not knob traffic=carts-and-bills }
+        - { text: "Bills: 1 + 1 < 3, so a read can miss an edit.", when: knob bills=one-one }
+        - { text: "Bills: 2 + 2 > 3, and both wait.", when: knob bills=two-two }
+        - { text: "Bills: 3 + 1 > 3, and editing waits.", when: knob bills=all-one }
+        - "Bills: 1 + 3 > 3, and sending waits."
+  carol:
+    kind: table
+    title: what you have told Carol
+    columns: [likes, login]
+    cellWidth: 16
+    rows:
+      - label: ""
+        cells:
+          - - { text: "7, at once", when: carol.read ok =7 key likes before 352, tint: ok }
+            - { text: nothing yet, tint: old }
+          - { text: nothing yet, tint: old }
   cities:
     kind: replicas
     title: Carol's page, and round trips
@@ -141,10 +168,15 @@ handsOn:
     - keys: []
 knobs:
   likes:
+    key: l
+    label: likes
+    restarts: true
     values:
       two-two: { label: W2 R2 }
+      all-one: { label: W3 R1, set: { eu1.w: 3, us1.r: 1 } }
       one-one: { label: W1 R1, set: { eu1.w: 1, us1.r: 1 } }
-  logins:
+      one-all: { label: W1 R3, set: { eu1.w: 1, us1.r: 3 } }
+  prices:
     values:
       two-two: { label: W2 R2 }
       all-one: { label: W3 R1, set: { eu2.w: 3, us2.r: 1 } }
@@ -171,7 +203,7 @@ knobs:
     values:
       all: { without: [alice, carol] }
       likes: { without: [eu2, us2, eu3, us3, eu4, pia, alice, carol] }
-      logins: { without: [eu1, us1, eu3, us3, eu4, pia, alice, carol] }
+      prices: { without: [eu1, us1, eu3, us3, eu4, pia, alice, carol] }
       carts-and-bills: { without: [eu1, us1, eu2, us2, alice, carol] }
       carol: { without: [eu1, us1, eu2, us2, eu3, us3, eu4, pia] }
   # Whoever operates Chicago decides when to give up on a read.
@@ -181,17 +213,17 @@ knobs:
       by-hand: { set: { n3.minorityAnswer: silent, n3.requestTimeoutMs: 1000 } }
 
 predictions:
-  - id: logins
-    ask: "A login is written to all three replicas, and checked at the nearest one: W3 R1. A partition isolates Chicago. What happens to the checks there?"
-    run: { knobs: { traffic: logins, logins: all-one }, do: p@1500 h@3500, untilMs: 3400 }
+  - id: prices
+    ask: "A price is written to all three replicas, and read from the nearest one: W3 R1. A partition isolates Chicago. What happens to the reads there?"
+    run: { knobs: { traffic: prices, prices: all-one }, do: p@1500 h@3500, untilMs: 3400 }
     options:
       - id: they-are-refused
         say: They fail until it heals
-        why: A check needs one replica, and Chicago has one.
+        why: A read needs one replica, and Chicago has one.
         truth: measure unserved of us2 >= 1
       - id: they-work-but-some-are-out-of-date
-        say: They miss confirmed logouts
-        why: During the partition no write is confirmed, because that takes all three replicas.
+        say: They miss confirmed prices
+        why: Without Chicago, no write is confirmed.
         truth: measure unserved of us2 = 0 and see stale-read by us2
       - id: they-work-and-all-are-right
         say: They work, and are fresh
@@ -202,7 +234,7 @@ goals:
   - id: error-page
     faults: true
     say: Make Chicago refuse Carol
-    why: Chicago must not answer until a second replica has replied. So the page breaks, over a number that nobody needs to be exact.
+    why: Alone, Chicago cannot tell whether it has missed a write. So R2 breaks the page, over a number that nobody needs to be exact.
     when: carol.read fail key likes
     remarks:
       - { when: n3 is down, text: "A dead replica refuses nothing. Chicago has to be up, and unable to answer." }
@@ -227,6 +259,7 @@ goals:
     you: n3
     knobs: { traffic: carol, errors: by-hand }
     start: write(alice likes 7)@0 write(alice login allowed)@0 v@300
+    picture: carol
     knows:
       request: "{key}"
       your copy: "{value-n3}"
@@ -333,13 +366,13 @@ results:
       - "{stale-reads of us1}"
       - "0"
   - { say: Carol gets, answer: carol, on: [break-the-likes, be-chicago] }
-  - { say: Logins served, served: eu2, on: [checked-at-every-click, three-questions] }
-  - { say: Checks served, served: us2, on: [checked-at-every-click] }
-  - say: Stale checks
+  - { say: Prices set, served: eu2, on: [checked-at-every-click, three-questions] }
+  - { say: Prices read, served: us2, on: [checked-at-every-click] }
+  - say: Stale prices
     on: [checked-at-every-click]
     is:
-      - { text: no check is served, when: not us2 ok }
-      - { text: no login is confirmed, when: not eu2 ok }
+      - { text: no read is served, when: not us2 ok }
+      - { text: no price is confirmed, when: not eu2 ok }
       - "{stale-reads of us2}"
       - "0"
   - { say: Items added, served: eu3, on: [everybody-gets-what-they-need] }
@@ -356,11 +389,11 @@ whatIf:
   checked-at-every-click:
     - ask: What if Lisbon goes down, with no partition?
       change: without(p@1500) without(h@3500) crash(n2)@1500
-      why: No login is checked in Lisbon, but W3 needs every replica. Taking any one of them down, even for a planned upgrade, stops all logins.
+      why: No price is read in Lisbon, but W3 needs every replica. Taking any one of them down, even for a planned upgrade, stops all price changes.
       truth: not did cut and not eu2.write ok after crash and measure unserved of eu2 >= 1 and measure unserved of us2 = 0
-    - ask: What if a login waits for only two replicas?
+    - ask: What if a write waits for only two replicas?
       change: eu2.w=2
-      why: Berlin and Lisbon now confirm logins without Chicago, whose checks miss them. They would miss a logout too, and let in somebody who should be locked out.
+      why: Berlin and Lisbon now confirm prices without Chicago, whose reads miss them. 2 + 1 is not more than 3, so a read need not meet a write.
       truth: measure unserved of eu2 = 0 and ever (faulty and see stale-read by us2)
   everybody-gets-what-they-need:
     - ask: What if Berlin is cut off instead?
@@ -375,8 +408,8 @@ claims:
     seeds: 3
     expect: measure latency of us1 min >= 100 and measure unserved of us1 >= 3 and measure unserved of eu1,bills = 0 and not see stale-read
   - id: four-settings
-    say: Each of the four settings suits one kind of data, and only logins and checkouts fail.
-    run: { knobs: { likes: one-one, logins: all-one, carts: one-all }, do: p@1500 h@3500 }
+    say: Each of the four settings suits one kind of data, and only price changes and checkouts fail.
+    run: { knobs: { likes: one-one, prices: all-one, carts: one-all }, do: p@1500 h@3500 }
     seeds: 3
     expect: >-
       measure unserved of likes,bills,us2,eu3 = 0 and measure unserved of eu2 >= 3 and measure unserved of us3 >= 3 and
@@ -384,14 +417,14 @@ claims:
   - id: no-block
     say: With W3 R1, a block is not confirmed while Chicago is cut off, and Chicago goes on admitting the user.
     run:
-      knobs: { traffic: logins, logins: all-one }
+      knobs: { traffic: prices, prices: all-one }
       do: write(eu2 s allowed)@500 p@1500 write(eu2 s blocked)@1510 read(us2 s)@2600
       untilMs: 3000
     expect: us2.read ok =allowed and not eu2.write ok =blocked
-  - id: unconfirmed-logout
-    say: With W3 R1, a logout without an OK shows in Berlin and then not in Chicago.
+  - id: unconfirmed-price
+    say: With W3 R1, a price without an OK shows in Berlin and then not in Chicago.
     run:
-      knobs: { traffic: logins, logins: all-one }
-      do: write(eu2 s in)@500 p@1500 write(eu2 s out)@1510 read(eu2 s)@2400 read(us2 s)@2600
+      knobs: { traffic: prices, prices: all-one }
+      do: write(eu2 s 5)@500 p@1500 write(eu2 s 6)@1510 read(eu2 s)@2400 read(us2 s)@2600
       untilMs: 3000
     expect: see new-then-old key s

@@ -18,6 +18,7 @@ items:
         why: A value that has not reached the other replicas yet would be missing from the report.
         misconception: copies-soon-agree
   - id: one-dies
+    optional: true
     page: checked-at-every-click
     explainedIn: to-remember
     difficulty: easy
@@ -36,8 +37,6 @@ items:
         why: The two replicas that are left still answer reads.
   - id: five-replicas
     page: to-be-safe
-    underMore: true
-    optional: true
     reasoning: true
     kind: single
     stem: There are five replicas, and a write waits for two. What is the smallest R that cannot miss a confirmed write?

@@ -96,10 +96,10 @@ describe('replicas with wires', () => {
 
 describe('replicas with requests', () => {
   it('shows which replicas each request waits for, and the measured wait', () => {
-    const text = read(run(shop, '', 1400, { likes: 'one-one', logins: 'all-one' }), 'shop')
+    const text = read(run(shop, '', 1400, { likes: 'one-one', prices: 'all-one' }), 'shop')
     expect(text).toContain('"like" waits for Berlin, instant')
     expect(text).toMatch(/"fill cart" waits for Berlin and Lisbon, waits 4\d ms/)
-    expect(text).toMatch(/"log in" waits for Berlin and Lisbon and Chicago, waits 1[12]\d ms/)
+    expect(text).toMatch(/"set price" waits for Berlin and Lisbon and Chicago, waits 1[12]\d ms/)
   })
 
   it('marks only the requests that have to cross the partition', () => {
@@ -111,7 +111,7 @@ describe('replicas with requests', () => {
   it('has no row for a client that the run leaves out', () => {
     const text = read(run(shop, '', 100, { traffic: 'likes' }), 'shop')
     expect(text).toContain('"see likes"')
-    expect(text).not.toContain('"log in"')
+    expect(text).not.toContain('"set price"')
   })
 
   it('passes over a dead replica', () => {
