@@ -47,8 +47,9 @@ const hasLeak = (state: RoutineState, trial: Trial): boolean => {
     asking,
     one => `${openSituationOf(one)!.id} ${resultOf(one).session.world.nodes[node]?.byHand?.taken}`,
   )
+  // Each is drawn as the only case, because the stage would otherwise show its number.
   const pictureOf = (one: Trial): string =>
-    `${layOutPageStage(pageStageOf(stateAt(state, one)), layout, theme)
+    `${layOutPageStage(pageStageOf(stateAt(state, { ...one, results: [resultOf(one)], caseIndex: 0 })), layout, theme)
       .draw(0)
       .map(plainText)}`
   return [...alike.values()].some(group => new Set(group.map(pictureOf)).size > 1)
