@@ -108,7 +108,8 @@ panels:
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     notes:
-      - - { text: "2 + 2 > 3: write and read meet in Lisbon.", when: knob traffic=likes and knob likes=two-two }
+      - - { text: "", when: knob traffic=likes and faulty }
+        - { text: "2 + 2 > 3: write and read meet in Lisbon.", when: knob traffic=likes and knob likes=two-two }
         - { text: "3 + 1 > 3: write and read meet in Chicago.", when: knob traffic=likes and knob likes=all-one }
         - { text: "1 + 3 > 3: write and read meet in Berlin.", when: knob traffic=likes and knob likes=one-all }
         - { text: "1 + 1 < 3, so a read can miss a write.", when: knob traffic=likes }

@@ -20,7 +20,7 @@ const SCREENS = [
 /** What the learner needs in order to decide, or to pick a case, and cannot see. */
 export const hiddenOn = ({ lesson, model, rows }) => {
   const screen = rows.join('\n').replaceAll('\u00a0', ' ').replace(/ +/g, ' ')
-  const controls = numberedControls(lesson, model.theme).map(({ key, text }) => `${key} ${plainText(text)}`)
+  const controls = numberedControls(lesson, model.theme).map(({ key, text }) => `${key} ${plainText(text)}`.trim())
   const headings = situationOnPage(lesson)?.rows.map(({ heading }) => heading) ?? []
   return [...headings, ...controls].filter(text => !screen.includes(text))
 }
