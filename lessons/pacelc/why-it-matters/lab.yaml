@@ -113,7 +113,10 @@ panels:
         - { text: "3 + 1 > 3: write and read meet in Chicago.", when: knob traffic=likes and knob likes=all-one }
         - { text: "1 + 3 > 3: write and read meet in Berlin.", when: knob traffic=likes and knob likes=one-all }
         - { text: "1 + 1 < 3, so a read can miss a write.", when: knob traffic=likes }
-        - { text: "Carts: 1 + 1 < 3, so a read can miss an item.", when: knob traffic=carts-and-bills and knob carts=one-one }
+        - {
+            text: "Carts: 1 + 1 < 3, so a read can miss an item.",
+            when: knob traffic=carts-and-bills and knob carts=one-one,
+          }
         - { text: "Carts: 2 + 2 > 3, and both wait.", when: knob traffic=carts-and-bills and knob carts=two-two }
         - { text: "Carts: 3 + 1 > 3, and filling waits.", when: knob traffic=carts-and-bills and knob carts=all-one }
         - { text: "Carts: 1 + 3 > 3, and the checkout waits.", when: knob traffic=carts-and-bills }
