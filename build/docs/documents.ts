@@ -10,14 +10,18 @@ import { syllabus } from './syllabus.ts'
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
 const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
-const PARTLY_GENERATED = ['labs', 'conditions', 'lessons', 'quizzes', 'tutorial', 'cases', 'panels', 'protocols']
+const PARTLY_GENERATED = [
+  ...['labs', 'conditions', 'lessons', 'quizzes', 'panels', 'protocols'].map(name => `reference/${name}`),
+  'writing/tutorial',
+  'writing/cases',
+]
 
 /** The documents that are made from the source. A test says when one of them is out of date. */
 export const documents: { readonly [file: string]: (course?: Course) => string } = {
   ...Object.fromEntries(
     PARTLY_GENERATED.map(name => `docs/${name}.md`).map(file => [file, () => labsDocument(readFileSync(file, 'utf8'))]),
   ),
-  'docs/syllabus.md': (course = loadCourseFolder('lessons', unproved)) => {
+  'docs/reference/syllabus.md': (course = loadCourseFolder('lessons', unproved)) => {
     const concepts = parseYamlFile('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
     return syllabus(course.index, conceptIndex(concepts, course))
   },

@@ -174,7 +174,7 @@ const manualSection = ({ choices, facts = {} }: NonNullable<AnyProtocol['manual'
   })
   const known = Object.entries(facts).map(([label, meaning]) => `- ${code(label)}: ${meaning}`)
   return [
-    'A learner can [operate it](goals.md#goals-that-are-won-as-a-machine) with these choices:',
+    'A learner can [operate it](../writing/goals.md#goals-that-are-won-as-a-machine) with these choices:',
     table(['choice', 'its default label'], rows),
     ...(known.length === 0 ? [] : ['It then also has these facts:', known.join('\n')]),
   ].join('\n\n')
@@ -207,7 +207,7 @@ const storyOfLab = (document: string): string => {
   const blocks = [...document.matchAll(/^```yaml \+?(\S*lab\.yaml)\n(.*?)^```/gms)]
   const text = blocks.flatMap(([, file, part]) => (file === blocks[0]![1] ? part : [])).join('\n')
   const lab = resolveLabWithBuiltIns(
-    loadLabDefinition({ file: 'docs/tutorial.md', text }, { id: 'example', title: '' }, createLabEvaluator()),
+    loadLabDefinition({ file: 'docs/writing/tutorial.md', text }, { id: 'example', title: '' }, createLabEvaluator()),
   )
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``

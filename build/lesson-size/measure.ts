@@ -84,7 +84,7 @@ const isPageToPlayWith = ({ task, offeredKeys }: Page, { lab }: Lesson): boolean
   return task.kind === 'goal' && [2, 3].includes(switches.length)
 }
 
-/** A sentence for each rule of size that the lesson breaks. docs/course.md lists the rules. */
+/** A sentence for each rule of size that the lesson breaks. docs/contributing/course.md lists the rules. */
 export const sizeProblems = (lesson: Lesson): readonly string[] => {
   const { pages, pictures } = sizeOfMainPath(lesson)
   const hasSomethingToPlay = mainPath(lesson.pages).some(

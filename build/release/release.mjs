@@ -44,7 +44,7 @@ const release = () => {
     const branch = commitPackage(resolve(unpacked))
     process.stdout.write(
       `Tarball:         ${join(FOLDER, tarball)}\nOffline folder:  ${offline}\nBranch:          ${branch}\n` +
-        'Nothing was pushed or published. docs/releasing.md lists the remaining steps.\n',
+        'Nothing was pushed or published. docs/contributing/releasing.md lists the remaining steps.\n',
     )
   } finally {
     rmSync(unpacked, { recursive: true, force: true })

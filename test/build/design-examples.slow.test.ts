@@ -10,7 +10,7 @@ import { callsFor, hasWorked } from '../../src/design/running/spans.ts'
 import { run, scenarioOf } from '../design/properties/review.ts'
 import { judge, smallDesign } from '../design/properties/small-design.ts'
 
-const spans = readFileSync('docs/design-files.md', 'utf8')
+const spans = readFileSync('docs/reference/design-files.md', 'utf8')
   .replace(/^```.*?^```/gms, '')
   .match(/`[^`]+`/g)
 const examples = [...new Set(spans.map(span => span.slice(1, -1)).filter(text => text.includes(': ')))]

@@ -12,9 +12,12 @@ it.each(Object.entries(documents))(
   },
 )
 
-it.each(['docs/protocols.md', 'docs/conditions.md'])('%s prints sentences, and not their templates', file => {
-  expect(readFileSync(file, 'utf8').match(/\{[a-z ]+\|[a-z ]+\}| \/\/ .*\{times\}/g)).toBeNull()
-})
+it.each(['docs/reference/protocols.md', 'docs/reference/conditions.md'])(
+  '%s prints sentences, and not their templates',
+  file => {
+    expect(readFileSync(file, 'utf8').match(/\{[a-z ]+\|[a-z ]+\}| \/\/ .*\{times\}/g)).toBeNull()
+  },
+)
 
 const anchorsOf = file =>
   [...readFileSync(file, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
@@ -26,7 +29,9 @@ const anchorsOf = file =>
 
 it('every link between the documents leads to a file, and to a heading in it', () => {
   const files = ['.', 'docs'].flatMap(folder =>
-    readdirSync(folder).flatMap(name => (name.endsWith('.md') ? join(folder, name) : [])),
+    readdirSync(folder, { recursive: folder === 'docs' }).flatMap(name =>
+      name.endsWith('.md') ? join(folder, name) : [],
+    ),
   )
   const broken = files.flatMap(file =>
     [...readFileSync(file, 'utf8').matchAll(/\]\(([\w./-]*)(?:#([\w-]+))?\)/g)].flatMap(([link, path, anchor]) => {

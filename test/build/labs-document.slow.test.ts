@@ -19,8 +19,8 @@ import { findPageProblems } from '../../src/tui/screens/lesson/check/page-proble
 import { keysThatLabsCannotBind } from '../../src/tui/widgets/keymap.ts'
 import { WORKER_LAB } from '../tui/screens/lesson/worker-lesson.ts'
 
-const text = readFileSync('docs/conditions.md', 'utf8')
-const blocks = [...readFileSync('docs/tutorial.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(
+const text = readFileSync('docs/reference/conditions.md', 'utf8')
+const blocks = [...readFileSync('docs/writing/tutorial.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(
   ([, , file = '', content = '']) => ({
     file,
     content,

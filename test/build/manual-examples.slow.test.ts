@@ -18,8 +18,8 @@ type Example =
   | { readonly printed: string; readonly mends?: string }
 
 /** The commands of performance.md are benchmarks, and those of course.md need a clone. */
-const DOCUMENTS = ['README.md', ...readdirSync('docs').map(name => `docs/${name}`)].filter(
-  name => name.endsWith('.md') && !['docs/performance.md', 'docs/course.md'].includes(name),
+const DOCUMENTS = ['README.md', ...readdirSync('docs', { recursive: true }).map(name => `docs/${name}`)].filter(
+  name => name.endsWith('.md') && !['docs/contributing/performance.md', 'docs/contributing/course.md'].includes(name),
 )
 
 const EXERCISE = resolve('lessons/exercises/pay-once')
@@ -111,12 +111,12 @@ test('the main documents have examples', () => {
   expect(documents.map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       'README.md',
-      'docs/commands.md',
-      'docs/designs.md',
-      'docs/exercises.md',
-      'docs/tutorial.md',
-      'docs/workshop.md',
-      'docs/writing-exercises.md',
+      'docs/reference/commands.md',
+      'docs/learning/designs.md',
+      'docs/learning/exercises.md',
+      'docs/writing/tutorial.md',
+      'docs/teaching/workshop.md',
+      'docs/writing/exercises.md',
     ]),
   )
 })
@@ -127,7 +127,7 @@ const LEFT_TO_ALL = /workshop|writing-exercises|tutorial|python/
 test.each(documents.filter(({ name }) => sweepsAreWhole || !LEFT_TO_ALL.test(name)))(
   'the examples of $name end with the exit codes that it states',
   async ({ name, examples }) => {
-    if (name === 'docs/python.md') skipWithout('Python')
+    if (name === 'docs/learning/python.md') skipWithout('Python')
     await follow(examples, enterFolder())
   },
 )

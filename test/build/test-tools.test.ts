@@ -89,7 +89,7 @@ it.each([
   ['lessons/exercises/new/judge.ts', 'test/exercise/exercises.long.test.ts', true],
   ['src/engine/protocols/raft/election.ts', 'test/engine/protocols/raft/safety.alone.test.ts', true],
   ['src/course/authoring/check-lesson.ts', 'test/course/authoring/lesson-command.slow.test.ts', true],
-  ['docs/labs.md', 'test/build/documents.test.ts', true],
+  ['docs/reference/labs.md', 'test/build/documents.test.ts', true],
   ['LICENSE', 'test/tidy.test.ts', true],
 ])('after a change to %s, npm run check runs %s: %s', (changed, test, runs) => {
   expect(existsSync(test)).toBe(true)

@@ -7,7 +7,7 @@ import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
-const [entry, example] = [...readFileSync('docs/cases.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
+const [entry, example] = [...readFileSync('docs/writing/cases.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
   ([, text]) => text,
 )
 

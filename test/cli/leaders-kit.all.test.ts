@@ -4,7 +4,7 @@ import { formatCount } from '../../src/engine/kernel/plural.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
-const GUIDE = readFileSync('docs/workshop.md', 'utf8')
+const GUIDE = readFileSync('docs/teaching/workshop.md', 'utf8')
 const teach = async (name, part) => (await netsplit(['teach', name, '--minutes', '90', '--only', part])).out
 const lineCount = text => text.trimEnd().split('\n').length
 const { tracks, routes } = bundledCourse.index

@@ -398,7 +398,7 @@ it('a place with two letters is an abbreviation', async () => {
 })
 
 it("the manual's example passes its calm day and its aimed faults", async () => {
-  const manual = readFileSync(new URL('../../docs/design-files.md', import.meta.url), 'utf8')
+  const manual = readFileSync(new URL('../../docs/reference/design-files.md', import.meta.url), 'utf8')
   const [, example = ''] = /```yaml\s(title: Team chat.*?)```/s.exec(manual) ?? []
   for (const day of ['calm', 'aimed']) expect((await dayOf(example, day)).passed).toBe(true)
 })

@@ -30,7 +30,7 @@ const printed = async (...argv) => unwrapped((await netsplit(argv)).out)
 
 describe('a workshop file', () => {
   it('from the manual is planned in its order, with its own time for the exercise', async () => {
-    const [, text] = /```yaml monday\.yaml(.*?)```/s.exec(readFileSync('docs/workshop-reference.md', 'utf8'))
+    const [, text] = /```yaml monday\.yaml(.*?)```/s.exec(readFileSync('docs/reference/workshops.md', 'utf8'))
     expect(await printed('teach', file('monday.yaml', text), '--only', 'plan')).toMatch(
       /code \d{3}.*Puzzle: .* 27 min e1 Exercise: .* min 2\.1 /,
     )

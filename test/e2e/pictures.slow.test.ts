@@ -5,7 +5,7 @@ import { playScript, svgRowsOf } from './picture.ts'
 import { PICTURE_SCRIPTS } from './picture-scripts.ts'
 
 it('the README and the page on what-ifs show the pictures that have a script, the experiment first', () => {
-  const shown = ['README.md', 'docs/what-if.md']
+  const shown = ['README.md', 'docs/learning/what-if.md']
     .flatMap(file => readFileSync(file, 'utf8').match(/[\w-]+\.svg/g))
     .map(name => `docs/${name}`)
   expect(shown[0]).toBe('docs/experiment.svg')

@@ -100,7 +100,7 @@ export interface SettingLine {
   readonly line: number
 }
 
-/** The `name: value` lines below a page's title. Their table in docs/lessons.md is generated from this. */
+/** The `name: value` lines below a page's title. Their table in docs/reference/lessons.md is generated from this. */
 export const PAGE_SETTING_DOCS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach the listed goals of the lab.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },

@@ -1,5 +1,5 @@
 /**
- * Recognises lessons and labs in the legacy format, that of the first release (see docs/formats.md). Files do not name
+ * Recognises lessons and labs in the legacy format, that of the first release. Files do not name
  * their version, so the format is inferred from their content. A legacy file is migrated in memory and then checked
  * like any other; it is never rewritten.
  */

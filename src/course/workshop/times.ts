@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 
 export const WORDS_ALOUD_PER_MINUTE = 130
 
-/** These are assumptions, not measurements. docs/workshop-reference.md lists them. */
+/** These are assumptions, not measurements. docs/reference/workshops.md lists them. */
 export const WORKSHOP_PLANNING_MINUTES = {
   welcome: 5,
   /** On every page, until everybody has turned to it and taken in its picture. */

@@ -27,6 +27,6 @@ export interface Manual<State, Out> {
    * If several requests can await a decision at once, `FACT_LABELS.subject` names the one that the choices are for.
    */
   knows?(state: State, now: number): readonly Fact[]
-  /** For docs/protocols.md: what each of those facts says, by its label. `NODE` or `KEY` stands for a name. */
+  /** For the manual: what each of those facts says, by its label. `NODE` or `KEY` stands for a name. */
   readonly facts?: { readonly [label: string]: string }
 }

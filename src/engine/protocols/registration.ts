@@ -26,7 +26,7 @@ export interface Registration<Options extends AnyOptions> {
   readonly protocol: Protocol<any, any, any, any, ConfigOf<NoInfer<Options>>>
   readonly options: Options
   readonly kind: 'server' | 'client'
-  /** One sentence for docs/protocols.md. */
+  /** One sentence for docs/reference/protocols.md. */
   readonly summary: string
   /** Whether every node can talk to all its peers. The map then links them before any message is sent. */
   readonly isFullMesh?: true

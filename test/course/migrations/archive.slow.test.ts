@@ -38,7 +38,7 @@ describe('the archive', () => {
 
   it('has no release whose journals are left unconverted', () => {
     const versions = readArchive().map(({ version }) => version)
-    expect(versions, 'see "The archive" in docs/releasing.md').toEqual(['1.9.0'])
+    expect(versions, 'see "The archive" in docs/contributing/releasing.md').toEqual(['1.9.0'])
   })
 
   it.each([

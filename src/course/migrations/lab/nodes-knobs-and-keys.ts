@@ -174,7 +174,7 @@ export const migrateNodesKnobsAndKeys = (
   const onRemovedFeature: Context['onRemovedFeature'] = (path, feature) => {
     throw log.error(
       path,
-      `${removedFeatureMessage('this lab', feature)}; remove it, or see docs/protocols.md for what is available`,
+      `${removedFeatureMessage('this lab', feature)}; remove it, or see docs/reference/protocols.md for what is available`,
     )
   }
   const context = { lab, log, onRemovedFeature }

@@ -102,7 +102,9 @@ const errorOf = (root: unknown, issue: Issue): LabError => {
   if (issue.code !== 'invalid_union' || 'options' in issue) return at(describeIssue(issue))
   const markers = markersAt(path)
   if (markers.length === 0)
-    return at(`${name} ${value === undefined ? 'is missing; add it' : 'has the wrong form; see docs/design-files.md'}`)
+    return at(
+      `${name} ${value === undefined ? 'is missing; add it' : 'has the wrong form; see docs/reference/design-files.md'}`,
+    )
   const lack = markers === RULES ? 'this promise has no rule' : 'this step does not say what to do'
   return at(`${lack}; give it the key ${joinWithOr(markers)}`)
 }

@@ -124,7 +124,7 @@ export const parseNetsplitHistory = (
     throw new HistoryFileError(
       file,
       1,
-      `this JSON is not a history in a supported format; write one entry for each call and one for each answer, as Jepsen does: {"process": 0, "type": "invoke", "f": "write", "value": 1} (see docs/histories.md)`,
+      `this JSON is not a history in a supported format; write one entry for each call and one for each answer, as Jepsen does: {"process": 0, "type": "invoke", "f": "write", "value": 1} (see docs/reference/histories.md)`,
     )
   if (root?.format !== NETSPLIT_HISTORY_FORMAT) {
     throw new HistoryFileError(

@@ -91,7 +91,7 @@ const messageSyntax = (
   scan: scanner => ({ verb: 'message', do: action, selector: scanMessageSelector(scanner) }),
 })
 
-/** docs/conditions.md lists the examples of this table. */
+/** docs/reference/conditions.md lists the examples of this table. */
 export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
   read: requestSyntax('read', { 'read(alice x)': 'Alice asks for x' }),
   write: requestSyntax('write', {

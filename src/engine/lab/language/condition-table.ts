@@ -62,7 +62,7 @@ const verdictSyntax = (consistency: ConsistencyModelName, examples: SyntaxExampl
   }),
 })
 
-/** The conditions that start with a keyword. docs/conditions.md lists their examples. */
+/** The conditions that start with a keyword. docs/reference/conditions.md lists their examples. */
 export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   see: {
     examples: {

@@ -20,8 +20,7 @@ const defineMeasure = (example: string, defaultStatistic: Statistic, description
 })
 
 /**
- * The quantities of a run that a lab file can refer to. docs/conditions.md lists them, and `run/measure.ts` computes
- * them.
+ * The quantities of a run that a lab file can refer to. The manual lists them, and `run/measure.ts` computes them.
  */
 export const MEASURES = {
   operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),

@@ -12,7 +12,9 @@ const examples = readdirSync('lessons/designs').map(name => readFileSync(`lesson
 const inText = (file: string) => readFileSync(file, 'utf8').match(/(?<=^|`)title: [^`]*/gm)
 const shipped = [
   ...examples,
-  ...['docs/designs.md', 'docs/design-files.md', 'src/cli/commands/design/create-design.ts'].flatMap(inText),
+  ...['docs/learning/designs.md', 'docs/reference/design-files.md', 'src/cli/commands/design/create-design.ts'].flatMap(
+    inText,
+  ),
 ]
 
 it('an editor finds no fault with any design that is shipped', () => {

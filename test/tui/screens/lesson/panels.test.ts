@@ -58,7 +58,7 @@ describe('checking a lesson', () => {
   })
 
   test('accepts the example of the manual, whose marks take the colours of the lab', () => {
-    const [lab, page] = [...readFileSync('docs/panels.md', 'utf8').matchAll(/^```\w+\n(.*?)^```/gms)].map(
+    const [lab, page] = [...readFileSync('docs/reference/panels.md', 'utf8').matchAll(/^```\w+\n(.*?)^```/gms)].map(
       match => match[1],
     )
     const lesson = parseTiny({ lesson: `${tinyLesson.lesson}\n${page}`, lab: tinyLesson.lab + lab })

@@ -30,7 +30,7 @@ import { waitsPanelSchema } from './waits-schema.ts'
 import { waterfallPanelSchema } from './waterfall-schema.ts'
 
 export const panelSchema = z.discriminatedUnion('kind', [
-  // In the order in which `docs/panels.md` lists them.
+  // In the order in which `docs/reference/panels.md` lists them.
   tablePanelSchema,
   gaugesPanelSchema,
   ttlPanelSchema,
