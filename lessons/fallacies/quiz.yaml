@@ -3,7 +3,7 @@ items:
   # Each case is in cases/ID.yaml, with the lab that is played after the answer.
   - id: retries-in-layers
     kind: case
-    page: reliable/27-calls-27-charges
+    page: reliable/be-the-gateway
     assumed: Each layer assumed that failures are so rare that a retry costs nothing.
     reasoning: true
     misconceptions: [retries-cost-nothing]
@@ -163,7 +163,7 @@ items:
   - id: large-replies
     kind: case
     standIn: true
-    page: homogeneous/only-large-packets-are-lost
+    page: homogeneous/be-the-server
     assumed: The server assumed that every path carries packets of the same size.
     reasoning: true
     misconceptions: [ping-proves-the-path]
@@ -402,8 +402,24 @@ items:
         why: The distance costs only 5 ms. The rest is queueing.
       - say: Topology does not change
         why: The same route is quick again once the backup ends.
+  - id: all-replaced
+    page: topology/be-the-shop
+    difficulty: easy
+    assumed: The client assumed that a service stays at the addresses that it once had.
+    kind: single
+    stem: A client tries a service's three addresses in turn, which gets it past any one dead server. Last night all three servers were replaced, and DNS was updated. The client then failed for hours, until it was restarted. What does it lack?
+    options:
+      - say: A new lookup when no address works
+        right: true
+        why: Its whole list was out of date, and only DNS knew the new addresses. The restart helped because it made the client ask again.
+      - say: Several attempts at each address
+        why: That repairs a lost message. These servers are gone, so every attempt fails.
+      - say: A longer timeout for each connection
+        why: That helps with a slow server. Nobody is left at these addresses to answer.
+      - say: A random order for trying the addresses
+        why: That spreads the load, but all three addresses are dead in any order.
   - id: monthly-traffic
-    page: transport-cost/a-name-under-each-comment
+    page: transport-cost/send-less
     difficulty: easy
     assumed: The API's authors assumed that sending a large reply costs nothing.
     kind: estimate
@@ -709,8 +725,8 @@ items:
   - id: any-name-will-do
     kind: line
     language: ts
-    page: secure/encrypted-for-you
-    explainedIn: none
+    page: secure/check-who-answers
+    assumed: The app assumed that whoever has a valid certificate is the shop.
     stem: On a hotel's Wi-Fi, a stranger read everything that this code sent to the shop. All he needed was an ordinary, valid certificate for a website of his own.
     code: |
       const socket = tls.connect(443, 'api.shop.example', {

@@ -76,11 +76,7 @@ it.each([90, 105, 125, 180, 300, 600])(
       const question = planned.course.index.closingQuestions.find(({ fallacy }) => fallacy === lesson.fallacy)
       expect(question.questionId).toBe(lesson.workshop.question)
       const { page } = whereQuestionIsTaught(bundledCourse.index, { kind: 'hand-written', ...question })
-      // A page on which people break something replaces the vote before it, and has the same run.
-      const inFileOrder = lesson.pages.toSorted((a, b) => a.line - b.line)
-      const replaced = inFileOrder[inFileOrder.indexOf(breakPageOf(lesson)) - 1]
-      const taught = replaced?.task.kind === 'answer' ? [...shown, replaced] : shown
-      expect(taught.map(({ id }) => id)).toContain(page.id)
+      expect(shown.map(({ id }) => id)).toContain(page.id)
     }
   },
 )
@@ -92,7 +88,10 @@ it('the eight points of the closing take at most a minute and a half to read out
 
 it.each(['instructor', 'participant'])("the %s's last page leads to the quiz, which begins as the notes do", role => {
   const trial = joinedAs(role).openPage(lessons.at(-1).id, shownPagesOf(lessons.at(-1)).at(-1).id)
-  expect(textOf(solveByKeys(trial).play())).toContain('the quiz')
+  solveByKeys(trial).play()
+  // The projector shows the picture without the text, so there the explanation comes first.
+  if (role === 'instructor') trial.press('enter')
+  expect(textOf(trial)).toMatch(/black hole detection.*the quiz/)
   expect(textOf(trial.press('enter'))).toContain('question 1 of 8')
   expect(trial.screen.state.questionRefs.map(({ questionId }) => questionId)).toEqual(
     closingQuestionsInOrder(course).map(({ question }) => question.id),
