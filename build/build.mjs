@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { bundle, bundleInputs, bundleWithInk } from './bundling/bundle.mjs'
+import { bundle, bundleInputs } from './bundling/bundle.mjs'
 import { compileContent } from './bundling/content.mjs'
 import { BUILD_CACHE, isMadeFrom, makeIfOutdated, markMadeFrom, sourcesOfDist } from './bundling/made-from.mjs'
 import { noticesFor } from './bundling/notices.mjs'
@@ -11,9 +11,15 @@ import { showProgress } from './bundling/progress.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 
+/**
+ * esbuild puts each module into an object literal whose only key is the module's path. V8 would make a hidden class for
+ * each of the two thousand, but makes none for an object without a prototype.
+ */
+const withoutHiddenClasses = source => source.replaceAll('=__esm({', '=__esm({__proto__:null,')
+
 /** Heads a bundle with the name under which its code cache is kept: V8 itself compares only the source's length. */
 const stamp = outfile => {
-  const source = readFileSync(outfile, 'utf8')
+  const source = withoutHiddenClasses(readFileSync(outfile, 'utf8'))
   // bin/load.js reads it as Latin-1.
   const foreign = /[^\0-\x7f]/.exec(source)
   if (foreign) throw new Error(`the bundle must be ASCII, but has ${JSON.stringify(foreign[0])} at ${foreign.index}`)
@@ -24,7 +30,7 @@ const stamp = outfile => {
 
 /** The files of dist/, and how each is made. */
 const BUNDLES = {
-  'netsplit.cjs': outfile => bundleWithInk('src/main.ts', outfile),
+  'netsplit.cjs': outfile => bundle('src/main.ts', outfile),
   'judge.cjs': outfile => bundle('src/judge.ts', outfile),
   'cache.cjs': outfile => bundle('src/files/cache.ts', outfile),
 }

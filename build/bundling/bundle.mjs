@@ -1,12 +1,13 @@
-import { isBuiltin } from 'node:module'
-import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { lazyImports } from './lazy-imports.mjs'
 import { standIns } from './stand-ins.mjs'
 
 const DEFINE = { 'process.env.NODE_ENV': '"production"', 'import.meta.url': 'bundleUrl' }
 /** yargs and conf ask where they lie. */
 const BANNER = { js: "const bundleUrl=require('node:url').pathToFileURL(__filename).href;" }
+
+export const PLUGINS = [standIns, lazyImports]
 
 /**
  * Bundles a TypeScript entry with all its packages into one CommonJS file. `import()` stays lazy inside the file: what
@@ -37,43 +38,12 @@ export const bundle = (entry, outfile, options) =>
     legalComments: 'none',
     logLevel: 'warning',
     metafile: true,
-    plugins: [standIns],
-    ...options,
-  })
-
-/** A function cannot contain `import` statements, so this plugin requires whatever stays outside the bundle. */
-const requiring = external => ({
-  name: 'requiring',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^[\w@][\w:/-]*$/ }, ({ path, kind }) => {
-      const isOutside = isBuiltin(path) || external.includes(path)
-      return isOutside && kind !== 'require-call' ? { path, namespace: 'required' } : undefined
-    })
-    onLoad({ filter: /./, namespace: 'required' }, ({ path }) => ({ contents: `module.exports = require('${path}')` }))
-  },
-})
-
-/**
- * Like `bundle`, but the file exports a promise of the entry's exports. Ink and Yoga use top-level await, which
- * CommonJS lacks, and Node 20 has no code cache for an ES module. So this wraps an ES module in an async function.
- */
-export const bundleWithInk = (entry, file, { banner = BANNER, plugins = [standIns], external = [], ...options } = {}) =>
-  bundle(entry, file, {
-    entryPoints: [],
-    stdin: { contents: `import * as all from ${JSON.stringify(resolve(entry))}; entryExports = all`, resolveDir: '.' },
-    format: 'esm',
-    banner: { js: `${banner.js}module.exports=(async function(){let entryExports;` },
-    footer: { js: 'return entryExports})()' },
-    // Yoga would load Node's whole HTTP client to read a data: URL. netsplit itself never calls `fetch`.
-    define: { ...DEFINE, fetch: 'undefined' },
-    // Ink's devtools need a package that is not installed.
-    external: [...external, './devtools.js'],
-    plugins: [...plugins, requiring(external)],
+    plugins: PLUGINS,
     ...options,
   })
 
 /** The files and folders on which a result of `bundle` depends: what it contains, and what says how to bundle. */
 export const bundleInputs = ({ metafile }) => [
-  ...Object.keys(metafile.inputs).filter(input => input !== '<stdin>' && !input.startsWith('required:')),
+  ...Object.keys(metafile.inputs).filter(input => !/^(lazy|shared):/.test(input)),
   ...['build/build.mjs', 'build/bundling', 'package.json', 'package-lock.json', 'tsconfig.json'],
 ]

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 /** The packages whose inner workings a stand-in relies on. */
 export const PINNED_VERSIONS = {
-  // ink-output and ink-is-dev replace two of its files.
+  // ink-output replaces one of its files, and withoutDevtools edits two.
   ink: '6.8.0',
   // It needs only `writeFileSync` of atomically.
   conf: '15.1.0',
@@ -13,7 +13,7 @@ export const PINNED_VERSIONS = {
   '@alcalzone/ansi-tokenize': '0.2.5',
   // src/tui/terminal/width.ts has to give the same widths.
   'string-width': '8.3.0',
-  // It does without `fetch` (see bundleWithInk).
+  // The stand-in yoga replaces its entry.
   'yoga-layout': '3.2.1',
 }
 
@@ -30,6 +30,9 @@ const checkVersion = (name, file) => {
   return { errors: [{ text: `${problem} ${remedy}` }] }
 }
 
+/** Ink loads the React devtools if DEV=true. They are not bundled, and CommonJS lacks the top-level await for them. */
+const withoutDevtools = file => ({ contents: readFileSync(file, 'utf8').replaceAll('isDev()', 'false') })
+
 /** The esbuild plugin. Where a callback returns undefined, esbuild goes on as usual. */
 export const standIns = {
   name: 'stand-ins',
@@ -37,15 +40,24 @@ export const standIns = {
     initialOptions.inject = [standIn('lazy-segmenter').path]
     onResolve({ filter: /^atomically$/ }, () => standIn('atomically'))
     onResolve({ filter: /^\.\/output\.js$/ }, ({ importer }) => (isInk(importer) ? standIn('ink-output') : undefined))
-    onResolve({ filter: /^\.\/utils\.js$/ }, ({ importer }) => (isInk(importer) ? standIn('ink-is-dev') : undefined))
+    onResolve({ filter: /^yoga-layout$/ }, () => standIn('yoga'))
     onResolve({ filter: /^string-width$/ }, ({ importer }) => {
       const lazy = standIn('lazy-string-width')
       if (importer === lazy.path) return undefined
       return importer === pathOf('../../src/tui/terminal/width.ts') ? lazy : standIn('string-width')
     })
+    // esbuild copies all properties of a CommonJS module for each file that imports it, and dozens import these two.
+    onResolve({ filter: /^(react|node:process)$/, namespace: 'file' }, ({ path, kind }) =>
+      kind === 'import-statement' ? { path, namespace: 'shared' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'shared' }, ({ path }) => ({
+      contents: `export * from '${path}'; export { default } from '${path}'`,
+      resolveDir: pathOf('.'),
+    }))
     for (const name of Object.keys(PINNED_VERSIONS)) {
       const filter = new RegExp(`node_modules/${name}/`.replaceAll('/', '[/\\\\]'))
       onLoad({ filter }, ({ path }) => checkVersion(name, path))
     }
+    onLoad({ filter: /node_modules.ink.build.(ink|reconciler)\.js$/ }, ({ path }) => withoutDevtools(path))
   },
 }

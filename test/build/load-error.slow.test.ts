@@ -4,8 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
-import { bundleWithInk } from '../../build/bundling/bundle.mjs'
-import { standIns } from '../../build/bundling/stand-ins.mjs'
+import { bundle, PLUGINS } from '../../build/bundling/bundle.mjs'
 
 const throwingRegistry: Plugin = {
   name: 'throwing-registry',
@@ -20,7 +19,7 @@ test('an error that a module throws as it loads is printed without the minified 
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-load-error-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const program = join(folder, 'netsplit.cjs')
-  await bundleWithInk('src/main.ts', program, { plugins: [throwingRegistry, standIns] })
+  await bundle('src/main.ts', program, { plugins: [throwingRegistry, ...PLUGINS] })
   const { status, stderr } = spawnSync(process.execPath, [program, 'list'], { encoding: 'utf8' })
   expect(stderr.slice(0, 200)).toMatch(/^netsplit: Error: two protocols have one name\n/)
   expect(stderr.length).toBeLessThan(3000)

@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import type { Plugin } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { bundleWithInk } from '../../build/bundling/bundle.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
 import { standIns } from '../../build/bundling/stand-ins.mjs'
 import { painted } from '../support/painted.ts'
 import { sweepsAreWhole } from '../support/sample.ts'
@@ -23,11 +24,19 @@ const oneStringWidth: Plugin = {
 const directory = mkdtempSync(join(tmpdir(), 'netsplit-ink-'))
 afterAll(() => rmSync(directory, { recursive: true, force: true }))
 
+/** An ES module, because stock Ink and Yoga use top-level await. */
 const build = async (name: string, plugins: readonly Plugin[]): Promise<RenderSeed> => {
-  const outfile = join(directory, `${name}.cjs`)
-  await bundleWithInk(join('test', 'build', 'random-tree.ts'), outfile, { plugins: [...plugins] })
+  const outfile = join(directory, `${name}.mjs`)
+  await bundle(join('test', 'build', 'random-tree.ts'), outfile, {
+    plugins: [...plugins],
+    format: 'esm',
+    banner: {
+      js: "const bundleUrl=import.meta.url,require=process.getBuiltinModule('module').createRequire(bundleUrl);",
+    },
+    external: ['./devtools.js'],
+  })
   vi.stubEnv('FORCE_COLOR', '3')
-  const loaded = (await createRequire(import.meta.url)(outfile)) as { renderSeed: RenderSeed }
+  const loaded = (await import(pathToFileURL(outfile).href)) as { renderSeed: RenderSeed }
   vi.unstubAllEnvs()
   return loaded.renderSeed
 }

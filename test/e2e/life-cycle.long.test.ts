@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { constants, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { bundleWithInk } from '../../build/bundling/bundle.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
 import { skipWithout } from '../support/platform.ts'
 import { expectRestored } from './restored.ts'
 import { PATIENCE_MS, type RunningTerminal, startTerminal, type TerminalSettings } from './terminal.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'netsplit-life-'))
 const fixture = join(directory, 'fixture.cjs')
-beforeAll(() => bundleWithInk(resolve('test', 'e2e', 'fixture.tsx'), fixture))
+beforeAll(() => bundle(resolve('test', 'e2e', 'fixture.tsx'), fixture))
 afterAll(() => rmSync(directory, { recursive: true, force: true }))
 
 const running: RunningTerminal[] = []

@@ -3,8 +3,7 @@ import { join, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
-import { bundleWithInk } from '../../build/bundling/bundle.mjs'
-import { standIns } from '../../build/bundling/stand-ins.mjs'
+import { bundle, PLUGINS } from '../../build/bundling/bundle.mjs'
 
 // By itself vitest loads each file of src/ apart, and turns every use of an import into a function call. That makes the
 // simulator several times slower, and stock Ink does the same to the screen. So the tests get src/ in one bundle, built
@@ -39,7 +38,7 @@ export const bundleSources = async (): Promise<void> => {
   writeFileSync(entry, `export default {${paths.map(path => `${path}: () => import(${path})`)}}`)
   // The program finds its files from the place of its bundle.
   const banner = { js: `const bundleUrl=${JSON.stringify(pathToFileURL('dist/netsplit.cjs'))};` }
-  await bundleWithInk(entry, BUNDLE, { banner, sourcemap: true, plugins: [sharingRuns, standIns] })
+  await bundle(entry, BUNDLE, { banner, sourcemap: true, plugins: [sharingRuns, ...PLUGINS] })
 }
 
 export const removeBundle = (): void => rmSync(FOLDER, { recursive: true, force: true })
@@ -58,7 +57,7 @@ export const bundledSources = (): Plugin => ({
     const names = await exportsOf(id)
     return [
       "import { createRequire } from 'node:module'",
-      `const __source = await (await createRequire(${bundlePath})(${bundlePath})).default[${path}]()`,
+      `const __source = await createRequire(${bundlePath})(${bundlePath}).default[${path}]()`,
       ...names.map(name => `export ${name === 'default' ? name : `const ${name} =`} __source.${name}`),
       // The names behind `export *` are not among the file's own.
       ...(readFileSync(id, 'utf8').match(/^export \* from .*/gm) ?? []),

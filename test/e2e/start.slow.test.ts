@@ -1,0 +1,28 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { launch, temporary } from './tutor.ts'
+
+const OTHER_SCREENS = /^src\/(design|exercise\/\w+|tui\/screens\/(atlas|design|exercise|progress|quiz|sandbox))\//
+const SCREEN_OF_LAZY_FOLDER = /^src\/tui\/screens\/(incident|what-if)\/.*\.tsx$/
+
+/** The modules that the tutor evaluates until it shows `text`. In the bundle, each is a function named after its file. */
+const modulesUntil = async (text: string, home: string): Promise<readonly string[]> => {
+  const folder = temporary()
+  const terminal = launch({ home, args: [], env: { NODE_V8_COVERAGE: folder, NETSPLIT_NO_CACHE: '1' } })
+  await terminal.runUntil(text)
+  terminal.send('q')
+  await terminal.exited
+  const { result } = JSON.parse(readFileSync(join(folder, readdirSync(folder)[0]), 'utf8'))
+  const { functions } = result.find(({ url }) => url.endsWith('netsplit.cjs'))
+  return functions.filter(({ ranges }) => ranges[0].count > 0).map(({ functionName }) => functionName)
+}
+
+it('neither the first page nor the home screen loads the screens that are not shown', async () => {
+  const home = temporary()
+  for (const text of ['Alice pays', 'Continue: One click']) {
+    const modules = await modulesUntil(text, home)
+    expect(modules).toContain('src/tui/app/screens.ts')
+    expect(modules.filter(file => OTHER_SCREENS.test(file) || SCREEN_OF_LAZY_FOLDER.test(file))).toEqual([])
+  }
+})
