@@ -6,15 +6,19 @@ import { fileURLToPath } from 'node:url'
 
 const SCREENS = ['atlas', 'design', 'exercise', 'incident', 'progress', 'quiz', 'sandbox', 'what-if']
 
-/** Lazy for the rest of src/tui/. Elsewhere, a lazy import would cost the start more than it saves. */
 const FOLDERS = ['design', 'incidents', 'exercise', 'course/generated', ...SCREENS.map(name => `tui/screens/${name}`)]
 
-/** Lazy for everybody. */
 const PACKAGES = /^(node:child_process|node:readline|jsonc-parser)$/
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url))
 const placeOf = file => `./${relative(SRC, file).replaceAll('\\', '/')}`
-const isLazy = place => FOLDERS.some(folder => place.startsWith(`./${folder}/`))
+const isInFolders = place => FOLDERS.some(folder => place.startsWith(`./${folder}/`))
+
+/** Only where the start would follow the import, because each lazy module adds a little to it. Home counts incidents. */
+const isLazy = (from, to) =>
+  from.startsWith('./incidents/')
+    ? to.startsWith('./design/')
+    : from.startsWith('./tui/') && !isInFolders(from) && isInFolders(to)
 
 /**
  * esbuild turns each use of a name from a CommonJS module into a property access, on an object that has the module's
@@ -38,7 +42,7 @@ export const lazyImports = {
     onResolve({ filter: PACKAGES }, ({ path, kind }) => lazily(path, kind))
     onResolve({ filter: /^\.\.\/.*\.tsx?$/ }, ({ path, importer, kind }) => {
       const [from, to] = [importer, resolve(dirname(importer), path)].map(placeOf)
-      return from.startsWith('./tui/') && !isLazy(from) && isLazy(to) ? lazily(to, kind) : undefined
+      return isLazy(from, to) ? lazily(to, kind) : undefined
     })
     onLoad({ filter: /./, namespace: 'lazy' }, ({ path }) => ({ contents: lazyModule(path), resolveDir: SRC }))
   },

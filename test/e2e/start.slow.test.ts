@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { launch, temporary } from './tutor.ts'
 
-const OTHER_SCREENS = /^src\/(design|exercise\/\w+|tui\/screens\/(atlas|design|exercise|progress|quiz|sandbox))\//
-const SCREEN_OF_LAZY_FOLDER = /^src\/tui\/screens\/(incident|what-if)\/.*\.tsx$/
+const OF_OTHER_SCREENS = /^src\/(design|tui\/screens\/(atlas|design|exercise|incident|progress|quiz|sandbox|what-if))\//
+/** Home counts the solved incidents, and a page shares some of its picture with a what-if. */
+const NEEDED = ['src/tui/screens/incident/incident-entries.ts', 'src/tui/screens/what-if/what-if-picture.ts']
 
 /** The modules that the tutor evaluates until it shows `text`. In the bundle, each is a function named after its file. */
 const modulesUntil = async (text: string, home: string): Promise<readonly string[]> => {
@@ -23,6 +24,6 @@ it('neither the first page nor the home screen loads the screens that are not sh
   for (const text of ['Alice pays', 'Continue: One click']) {
     const modules = await modulesUntil(text, home)
     expect(modules).toContain('src/tui/app/screens.ts')
-    expect(modules.filter(file => OTHER_SCREENS.test(file) || SCREEN_OF_LAZY_FOLDER.test(file))).toEqual([])
+    expect(modules.filter(file => OF_OTHER_SCREENS.test(file) && !NEEDED.includes(file))).toEqual([])
   }
 })

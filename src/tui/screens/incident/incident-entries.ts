@@ -5,7 +5,6 @@ import { LUCKY_HARM_RATIO, parseIncidentShareText, summariseIncidentResult } fro
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { type DescribedMenuEntries, type DescribedMenuEntry, withAlignedSuffixes } from '../../widgets/screen/menu.tsx'
 import { describePractice } from '../../widgets/screen/progress-marks.ts'
-import { savedIncidentShareText } from './incident-state.ts'
 
 const NUMBERS = Array.from({ length: INCIDENT_COUNT }, (_, index) => `${index + 1}`)
 
@@ -13,6 +12,10 @@ const ABOUT_LEVELS = {
   easy: 'A small shop with one fault. Find the cause in its logs, metrics and traces, and choose a remedy. About 5 minutes.',
   hard: 'A ticket shop, seen only through its monitoring. Stop the harm, repair the shop, and name the cause. About 10 minutes.',
 }
+
+/** The text that was saved when the learner first solved the incident. Undefined if they have not solved it yet. */
+export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
+  lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
 const isSolved = (progress: Progress, id: string): boolean => savedIncidentShareText(progress, id) !== undefined
 

@@ -3,6 +3,7 @@ import { INCIDENTS_PSEUDO_LESSON_ID } from '../../../course/learner/progress.ts'
 import { describeIdleKey, type KeyAction, type PressedKey } from '../../widgets/keymap.ts'
 import { digitsUpTo, type NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { savedIncidentShareText } from './incident-entries.ts'
 import { incidentPageOf, showEvidence } from './incident-page.ts'
 import {
   type IncidentPhase,
@@ -12,7 +13,6 @@ import {
   isIncidentOpening,
   isIncidentSolved,
   isRoundUnderWay,
-  savedIncidentShareText,
 } from './incident-state.ts'
 import type { IncidentOption } from './level.ts'
 import { currentIncidentShareText, levelOf } from './levels.ts'

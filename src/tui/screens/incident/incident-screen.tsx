@@ -18,9 +18,10 @@ import { bodyColumnsOf, isPanel, layoutOf } from '../../widgets/screen/layout.ts
 import { type PagedText, readsOn, stageInView, stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { chartsPanel } from './figure-panels.ts'
+import { savedIncidentShareText } from './incident-entries.ts'
 import { incidentPageOf } from './incident-page.ts'
 import { hasActed, wholeIncidentChartOf } from './incident-stage.ts'
-import { type IncidentState, isIncidentOpening, savedIncidentShareText } from './incident-state.ts'
+import { type IncidentState, isIncidentOpening } from './incident-state.ts'
 import type { DrawStage, IncidentPage } from './level.ts'
 import { currentIncidentShareText, levelOf } from './levels.ts'
 

@@ -1,4 +1,3 @@
-import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import type { Brief } from '../../../design/briefs/brief-schema.ts'
 import { SharedWork, type Sliced } from '../../../engine/kernel/sliced.ts'
 import { type FaultReplayStep, faultReplayOf } from '../../../incidents/fault-replay.ts'
@@ -113,7 +112,3 @@ const isReplayPlaying = (state: IncidentState): boolean => {
 }
 
 export const isIncidentPlaying = (state: IncidentState): boolean => isRoundUnderWay(state) || isReplayPlaying(state)
-
-/** The text that was saved when the learner first solved the incident. Undefined if they have not solved it yet. */
-export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
-  lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)

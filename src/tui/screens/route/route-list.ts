@@ -25,7 +25,7 @@ import {
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { isHardIncidentNumber } from '../../../incidents/incident.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-import { savedIncidentShareText } from '../incident/incident-state.ts'
+import { savedIncidentShareText } from '../incident/incident-entries.ts'
 
 /** A `stop` is the pages that a route shows of a lesson. The whole course has whole lessons instead. */
 export interface RouteEntry {

@@ -1,6 +1,6 @@
 import type { TaskOf } from '../../../../course/play/task.ts'
 import { line } from '../../../terminal/line.ts'
-import { savedIncidentShareText } from '../../incident/incident-state.ts'
+import { savedIncidentShareText } from '../../incident/incident-entries.ts'
 import { type PageState, withTaskChanges } from '../page-state.ts'
 import { skipOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
 
