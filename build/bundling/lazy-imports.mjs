@@ -14,7 +14,7 @@ const SRC = fileURLToPath(new URL('../../src', import.meta.url))
 const placeOf = file => `./${relative(SRC, file).replaceAll('\\', '/')}`
 const isInFolders = place => FOLDERS.some(folder => place.startsWith(`./${folder}/`))
 
-/** Only where the start would follow the import, because each lazy module adds a little to it. Home counts incidents. */
+/** Only where the start would follow the import, because a lazy module costs it a little. Home counts incidents. */
 const isLazy = (from, to) =>
   from.startsWith('./incidents/')
     ? to.startsWith('./design/')
