@@ -11,7 +11,7 @@ import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-bloc
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { drawProgressBar } from '../../widgets/screen/progress-bar.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import type { RouteList } from '../route/route-list.ts'
+import type { RouteEntry, RouteList } from '../route/route-list.ts'
 import {
   countPagesOfList,
   drawInChapters,
@@ -44,6 +44,12 @@ const describePage = (state: LessonState | null, step: NextStep, context: Screen
   return [`${place}: ${nameOfPage(lesson, page)}`]
 }
 
+/** Somebody who has begun the whole course may have come for one subject, so it is that which is measured. */
+const partAround = (entry: RouteEntry | undefined, list: RouteList): RouteList => {
+  if (entry?.chapter === undefined || countPagesOfList(list).read === 0) return list
+  return { ...list, title: entry.chapter, entries: list.entries.filter(({ chapter }) => chapter === entry.chapter) }
+}
+
 const drawHeader = (list: RouteList, columns: number, theme: Theme): LineBlock => {
   const title = line(sanitizeLine(list.title), 'title')
   if (theme.screenReader) return [[...title, ...line(`: ${formatAmountRead(list)}, ${formatTimeLeft(list)}`)]]
@@ -69,11 +75,11 @@ export const drawContinuePreview = (
   const description = [
     ...(sideLesson === undefined ? [] : [`You are in "${sideLesson.title}", beside your route.`]),
     ...describePage(lastLesson, step, context),
-    suggestion === undefined ? about : `${about} Or choose a route under "Routes".`,
+    suggestion === undefined ? about : `${about} Or choose a subject under "Lessons".`,
   ].flatMap(text => wrapToWidth(sanitizeLine(text), wrapWidthOf(columns, theme)))
   if (suggestion !== undefined && list.route === undefined)
     return joinWithBlankRows([lookBack, [line(sanitizeLine(suggestion.title), 'title'), ...description]])
-  const header = drawHeader(list, columns, theme)
+  const header = drawHeader(partAround(entry, list), columns, theme)
   if (entry === undefined) return joinWithBlankRows([lookBack, header, description])
   const room = rows - joinWithBlankRows([lookBack, header, description]).length - 1
   const count = theme.screenReader ? ENTRIES_FOR_SCREEN_READER + Number(entry.chapter !== undefined) : Math.max(1, room)

@@ -93,7 +93,7 @@ export const lessonEndEntries = (context: ScreenContext, state: LessonEndState):
     ...(next?.question && { detail: sanitizeLine(next.question) }),
   }
   const back = story
-    ? [{ value: menuValueOf('route', story.id), label: `Other open questions from "${story.title}"` }]
+    ? [{ value: menuValueOf('route', story.id), label: `More lessons to follow "${story.title}"` }]
     : []
   const waysOn = storyJumpedFrom(id, context) ? [...back, moveOn] : [moveOn, ...back]
   return [

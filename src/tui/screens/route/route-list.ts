@@ -213,7 +213,7 @@ export const labelOfEntry = ({ kind, title }: RouteEntry): string => {
 
 /** What a footer calls the step to the entry. Practice is offered in the list, where it can be skipped. */
 export const labelOfStepTo = (entry: RouteEntry): string =>
-  isPractice(entry) ? `the list, then ${labelOfEntry(entry)}` : labelOfEntry(entry)
+  isPractice(entry) ? `your plan, with ${labelOfEntry(entry)}` : labelOfEntry(entry)
 
 /** Where the learner is in a list. Undefined at its end. */
 export const entryToContinue = (list: RouteList, source: Source): RouteEntry | undefined => {

@@ -138,7 +138,8 @@ describe.each([
       { kind: 'position', lesson: 'pacelc/four-quadrants', page: 'a' },
     ])
     expect(text(trial)).toMatch(/Lessons +3 read, 1 begun/)
-    expect(previewOf(trial, 'continue')).toMatch(/The whole course +\d+ hours left\n ?#+\.+\n/)
+    expect(previewOf(trial, 'continue')).toMatch(/PACELC +\d+ min\n ?\.+\n/)
+    expect(previewOf(withEvents(open(), finishing(3)), 'continue')).toMatch(/CAP +\d+ (min|hour) left\n ?#+\.+\n/)
     expect(previewOf(trial, 'tracks')).toMatch(
       /Start here +#{10} +2 of 2.*CAP +#\.{9} +1 of 6.*PACELC +\.{10} +1 begun.*BASE +\.{10} +6 lessons.*Onward/s,
     )
@@ -182,7 +183,7 @@ test('a screen reader gets the progress without bars or circles', () => {
   const theme = createTheme({ colour: false, unicode: true, screenReader: true })
   const trial = withEvents(new Trial(course, { columns: 60, rows: 18 }, theme), finishing(3))
   expect(text(trial)).toMatch(
-    /The whole course: 3 of 49 lessons read, \d+ hours left.*Two kinds of availability, \d+ minutes, you are here/s,
+    /CAP: 1 of 6 lessons read, \d+ (min|hours?) left.*Two kinds of availability, \d+ minutes, you are here/s,
   )
   expect(text(trial.send({ type: 'highlighted', value: 'tracks' }))).toMatch(/Start here: 2 of 2.*CAP: 1 of 6/s)
   for (const { value } of homeEntries(trial.model))
