@@ -3,11 +3,11 @@ import { isRead } from '../../kernel/operation.ts'
 import { type Circumstances, commonTo, type Guarantees, NOTHING } from '../../protocols/guarantees.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
-import { expandKeyPress } from '../definition/key-press.ts'
+import { expandKeyPress, partsOf } from '../definition/key-press.ts'
 import { nextKnobValue } from '../definition/knob-settings.ts'
 import type { Lab, ProtocolConfig } from '../definition/lab.ts'
 import { buildSimSpec, settingsForEveryKnob } from '../definition/lab-spec.ts'
-import type { Command } from '../language/command.ts'
+import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
@@ -17,7 +17,7 @@ export const configOf = ({ protocol, config }: NodeSpec): ProtocolConfig => ({
 })
 
 /** The settings at the start, and after each command that turns a knob. */
-const settingsDuring = (lab: Lab, initial: KnobSettings, commands: readonly Command[]): readonly KnobSettings[] => {
+const settingsInTurn = (lab: Lab, initial: KnobSettings, commands: readonly Command[]): readonly KnobSettings[] => {
   let settings = settingsForEveryKnob(lab, initial)
   const all = [settings]
   for (const command of commands) {
@@ -30,6 +30,37 @@ const settingsDuring = (lab: Lab, initial: KnobSettings, commands: readonly Comm
   return all
 }
 
+/** Where the order of the turns depends on the run, any of a knob's values may meet any of another's. */
+const settingsDuring = (
+  lab: Lab,
+  initial: KnobSettings,
+  script: readonly ScheduledCommand[],
+): readonly KnobSettings[] => {
+  const turns = script
+    .flatMap(({ do: command, when }) =>
+      expandKeyPress(lab, command).map(part => ({
+        command: part.do,
+        atUs: when.type === 'at' && part.when.type === 'soon' ? when.atUs : NaN,
+      })),
+    )
+    .filter(({ command }) => command.verb === 'set' || command.verb === 'key')
+  const isTimed = turns.every(({ atUs }) => !Number.isNaN(atUs))
+  const ordered = isTimed ? turns.toSorted((a, b) => a.atUs - b.atUs) : turns
+  const inTurn = settingsInTurn(
+    lab,
+    initial,
+    ordered.map(({ command }) => command),
+  )
+  if (isTimed) return inTurn
+  return lab.knobs.reduce(
+    (all, { name }) =>
+      [...new Set(inTurn.map(settings => settings[name]!))].flatMap(value =>
+        all.map(one => ({ ...one, [name]: value })),
+      ),
+    inTurn.slice(0, 1),
+  )
+}
+
 /** An upper bound: a role such as `primary` may mean another node each time, and one such as `backups` any number. */
 const countTraitors = (lab: Lab, commands: readonly Command[]): number => {
   const names = commands.flatMap(command => {
@@ -40,7 +71,7 @@ const countTraitors = (lab: Lab, commands: readonly Command[]): number => {
   const nodes = names.flatMap((name): readonly string[] => lookup(lab.groups, name) ?? [name])
   const roles = nodes.filter(name => !lab.nodes.some(({ id }) => id === name))
   if (roles.some(role => role === 'all' || role.endsWith('s'))) return Infinity
-  return new Set(nodes).size - new Set(roles).size + roles.length
+  return new Set(nodes.filter(name => !roles.includes(name))).size + roles.length
 }
 
 const maxDelayOf = ({ latencyMs = 0, loss, reorder }: Partial<LinkSpec>): number => {
@@ -90,11 +121,13 @@ const circumstancesOf = (lab: Lab, specs: readonly SimSpec[], commands: readonly
  * `replies`) leaves the promise as it is, so that runs can break it.
  */
 export const promiseOf = (lab: Lab, inputs: Pick<RunInputs, 'settings' | 'commands'>): Guarantees => {
-  const commands = [...lab.script, ...(inputs.commands ?? [])]
-    .flatMap(command => expandKeyPress(lab, command.do))
-    .map(command => command.do)
+  const script = [...lab.script, ...(inputs.commands ?? [])]
+  const commands = partsOf(
+    lab,
+    script.map(command => command.do),
+  )
   if (commands.some(command => command.verb === 'message' && command.do === 'garble')) return NOTHING
-  const specs = settingsDuring(lab, inputs.settings ?? {}, commands).map(settings => buildSimSpec(lab, settings, 0))
+  const specs = settingsDuring(lab, inputs.settings ?? {}, script).map(settings => buildSimSpec(lab, settings, 0))
   const circumstances = circumstancesOf(lab, specs, commands)
   const guaranteesOf = (node: NodeSpec): Guarantees => {
     const registered = protocolsByName.get(node.protocol.name)

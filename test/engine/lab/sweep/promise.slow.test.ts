@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
+import { loadLabDefinition } from '../../../../src/course/loading/load-lab.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../../src/engine/lab/sweep/lab-runs.ts'
 import { countsOf, outcomesOf } from '../../../../src/engine/lab/sweep/outcomes.ts'
 import { promiseOf } from '../../../../src/engine/lab/sweep/promise.ts'
-import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { ALL, guaranteeNames } from '../../../../src/engine/protocols/guarantees.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 
@@ -77,4 +78,24 @@ test("of the sandbox's experiments, only those that break a rule of their protoc
       .map(({ solution }) => `${name} ${solution.settings.broken}`),
   )
   expect(breaking.sort()).toEqual(['pbft quorum-2f', 'raft commit-minority'])
+})
+
+test.each([
+  ['set(reads=one)@100 set(writes=all)@2500', false],
+  ['set(writes=all)@2500 set(reads=one)@100', false],
+  ['set(writes=all)@when(alice ok) set(reads=one)@100', false],
+  ['set(reads=one)@2500 set(writes=all)@100', true],
+])('the promise for "%s" follows the times of the switches, not their order in the script', (script, isFresh) => {
+  const text = `
+nodes: { alice: { role: client }, n1..n3: { role: db } }
+roles: { client: { protocol: client }, db: { protocol: quorum } }
+untilMs: 3000
+knobs:
+  reads: { values: { two: {}, one: { set: { db.r: 1 } } } }
+  writes: { values: { two: {}, all: { set: { db.w: 3 } } } }`
+  const lab = resolveLabWithBuiltIns(
+    loadLabDefinition({ file: 'lab.yaml', text }, { id: 'order', title: '' }, createLabEvaluator()),
+  )
+  const promised = guaranteeNames(promiseOf(lab, { commands: parseScript(script, lab.names) }))
+  expect(promised.includes('stale-read')).toBe(isFresh)
 })
