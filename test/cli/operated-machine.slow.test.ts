@@ -48,6 +48,11 @@ describe('lesson check on an operated machine', () => {
     ['you: w1', 'you: w2', /there is no node "w2"/],
     ['message: "{message}"', 'message: "{mesage}"', /this row never shows: .* message/],
     ['solution: choose(send-by-message)', 'solution: choose(send)', /does not reach .* "a crash after one step"/],
+    [
+      'solution: choose(send-by-message)',
+      'solution: choose(send) choose(ack)',
+      /goal one-email: in the case "a crash after one step",/,
+    ],
   ])('names the line at which %s has become %s', async (sound, broken, message) => {
     const { exit, text } = await check(WORKER_LAB.replace(sound, broken))
     expect(text).toMatch(new RegExp(`lab\\.yaml:${lineOf(sound)}:\\d+: .*${message.source}`))

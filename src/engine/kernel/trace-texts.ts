@@ -102,6 +102,8 @@ export const FACT_LABELS = {
   lastKey: 'last key',
   uncertainty: 'uncertainty',
   subject: 'subject',
+  stepCount: 'steps',
+  lastStep: 'step',
 } as const
 
 /** The label of the fact that has a key's uncommitted value. */

@@ -4,6 +4,7 @@ import type { NodeId } from '../kernel/ids.ts'
 import { lookup } from '../kernel/lookup.ts'
 import type { AnyProtocol } from '../kernel/protocol.ts'
 import type { TraceCause } from '../kernel/trace.ts'
+import { FACT_LABELS } from '../kernel/trace-texts.ts'
 import type { Fact } from '../kernel/view.ts'
 import { wallClockUs } from './clock.ts'
 import { compileSpec } from './compiled-spec.ts'
@@ -55,6 +56,6 @@ export const factsByHand = (
     ? []
     : [
         ...(protocol.manual?.knows?.(state, wallClockUs(clock, nowUs)) ?? []),
-        numberFact('steps', byHand.taken.length),
-        textFact('step', byHand.taken.at(-1) ?? 'none'),
+        numberFact(FACT_LABELS.stepCount, byHand.taken.length),
+        textFact(FACT_LABELS.lastStep, byHand.taken.at(-1) ?? 'none'),
       ]

@@ -29,12 +29,11 @@ const whyUnfinished = (trial: Trial): string | null => {
 const whySolutionFails = (start: Trial): string | null => {
   const { goal } = start
   const trials = trialsAfterChoices(start, choicesIn(goal.solution))
-  const last = trials.at(-1)!
-  const unfinished = whyUnfinished(last)
+  const [first = start, second] = trials
+  const unfinished = whyUnfinished(goal.machine.isDilemma ? trials.at(-1)! : first)
   if (unfinished !== null) return unfinished
   if (goal.machine.isDilemma)
     return reachGoal(goal, trials) ? null : 'write one routine for each step of the dilemma, one after the other.'
-  const [first = last, second] = trials
   const { kind, session } = resultOf(first)
   if (kind === 'passed') return second ? `it has its verdict after "${formatChoices(first)}"; remove the rest.` : null
   const why = explainUnmetCondition(goal.when, session) || 'a "lost" rule holds'
@@ -94,7 +93,7 @@ export const routineErrors = (lab: Lab, goal: MachineGoal, path: DefinitionPath)
     return errorAt(
       ['choices'],
       'the learner has nothing to decide',
-      'in the first case, two of these must be possible at some moment.',
+      'in the first case, two of these must be possible at some moment. Some come up only if another is offered too, so begin with all that the protocol has.',
     )
   const hidden = hiddenRowOf(start)
   return [

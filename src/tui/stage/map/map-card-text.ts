@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../engine/kernel/ids.ts'
 import { lookup } from '../../../engine/kernel/lookup.ts'
-import { uncommittedFactLabel } from '../../../engine/kernel/trace-texts.ts'
+import { FACT_LABELS, uncommittedFactLabel } from '../../../engine/kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../../engine/kernel/view.ts'
 import type { Lab } from '../../../engine/lab/definition/lab.ts'
 import { valueWithNodeLabels, withNodeLabels } from '../../../engine/lab/naming/node-labels.ts'
@@ -62,6 +62,7 @@ const defaultCardLines = (lab: Lab, view: NodeView, reword: (text: string) => st
   ),
   ...(view.term === undefined ? [] : [`term ${view.term}`]),
   ...view.facts
+    .filter(({ label }) => label !== FACT_LABELS.stepCount && label !== FACT_LABELS.lastStep)
     .slice(0, 2)
     .map(({ label, value }) => `${withNodeLabels(lab, label)} ${valueWithNodeLabels(lab, value)}`),
   reword(view.role),
