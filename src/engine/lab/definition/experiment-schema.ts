@@ -1,4 +1,7 @@
 import * as z from 'zod'
+import { isFaultLetter } from './fault-letter.ts'
+
+const APP_LETTERS = ['q', 't', 'u', 'y', 'U', 'V']
 
 const text = z.string().min(1)
 
@@ -17,9 +20,8 @@ const panel = z.strictObject({
 const request = z.strictObject({
   key: z
     .string()
-    .regex(
-      // cspell:disable-next-line
-      /^(?![kpdhqtuyKPDHUV])[A-Za-z]$/,
+    .refine(
+      key => /^[a-z]$/i.test(key) && !isFaultLetter(key.toLowerCase()) && !APP_LETTERS.includes(key),
       'choose one letter other than k, p, d, h and their capitals (the faults), or q, t, u, y, U and V (the app)',
     )
     .describe('Its letter on the screen.'),
@@ -33,6 +35,7 @@ const repair = z.strictObject({
   label: text.describe('The repair, in a few words: `repair reviews`.'),
 })
 
+/** The `handsOn` of a lab file. */
 export const experimentSchema = z.strictObject({
   panels: z.record(z.string(), panel).exactOptional().describe('By the name of a panel.'),
   people: z

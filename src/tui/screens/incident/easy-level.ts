@@ -26,7 +26,9 @@ import { fillDbPlaceholders, isRemedyForOneDb, REMEDIES, type RemedyName } from 
 import { blankLine } from '../../terminal/line.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { followUpPage, verdictOf } from './debrief.ts'
-import { drawEasyDashboard, drawFaultReplay, drawIncidentEvidence, hasActed } from './incident-stage.ts'
+import { drawEasyDashboard, drawIncidentEvidence } from './easy-dashboard.ts'
+import { drawFaultReplay } from './fault-replay-lines.ts'
+import { hasActed } from './incident-charts.ts'
 import {
   type EasyState,
   INITIAL_COMMON_STATE,

@@ -1,56 +1,20 @@
 import type { PartKind, SystemShape } from '../../../engine/lab/panels/shapes/system.ts'
-import type { TimeChartShape } from '../../../engine/lab/panels/shapes/time-chart.ts'
-import { formatPaddedSeconds, type IncidentEvidence, RECENT_LABEL } from '../../../incidents/evidence.ts'
-import type { FaultReplayStep } from '../../../incidents/fault-replay.ts'
-import { requestChartOf } from '../../../incidents/figures.ts'
-import { customerChartOf } from '../../../incidents/hard/dashboard.ts'
-import { ALERT_MS } from '../../../incidents/hard/hard-incident.ts'
+import { type IncidentEvidence, RECENT_LABEL } from '../../../incidents/evidence.ts'
 import type { IncidentSimulation } from '../../../incidents/incident-simulation.ts'
-import { filterToMetricsWindow, INCIDENT_ROUND_MS } from '../../../incidents/round.ts'
+import { filterToMetricsWindow } from '../../../incidents/round.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_REQUEST_MS_BY_KIND } from '../../../incidents/telemetry.ts'
-import { timeChartPanel } from '../../stage/diagram/chart/time-chart-panel.ts'
 import { systemPanel } from '../../stage/diagram/system/system-panel.ts'
 import { rowsPanel } from '../../stage/rows-panel.ts'
 import { drawPanelStack } from '../../stage/stack.ts'
-import { blankLine, joinColumns, type Line, line, lineWidth, truncateLine } from '../../terminal/line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { wrapAfterPrefix, wrapText, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { wrapText, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { PANE_GAP_COLUMNS } from '../../widgets/screen/layout.ts'
 import { ANOMALY_TONE, chartsPanel } from './figure-panels.ts'
-import { type EasyState, type IncidentState, replayOf } from './incident-state.ts'
-
-export const hasActed = ({ incident, nowMs }: IncidentState['simulation']): boolean =>
-  nowMs > (incident.level === 'easy' ? INCIDENT_ROUND_MS : ALERT_MS)
-
-/** Of the part of the shop that the alert is about, because the other has no bad request. */
-export const easyChartOf = (simulation: IncidentSimulation, shownMs: number): TimeChartShape => {
-  const { incident, requests, nowMs, changeLog } = simulation
-  const early = changeLog.filter(({ atMs }) => atMs < INCIDENT_ROUND_MS)
-  // A remedy that also ends the first aid has two entries.
-  const later = new Map(
-    changeLog.slice(early.length).map(({ atMs, isAutomatic }) => [atMs, isAutomatic ? 'undo' : 'yours']),
-  )
-  const changes = [
-    ...early.map(({ atMs }, index) => ({ atMs, label: index === early.length - 1 ? `${early.length} changes` : '' })),
-    ...[...later].map(([atMs, label]) => ({ atMs, label })),
-  ]
-  const isOfCarts = incident.cause.affects === 'carts'
-  return requestChartOf({
-    title: isOfCarts ? 'cart requests' : 'payments',
-    requests: requests.filter(({ operation }) => (operation.kind !== 'add') === isOfCarts),
-    fromMs: 0,
-    toMs: nowMs,
-    shownMs,
-    changes,
-  })
-}
-
-export const wholeIncidentChartOf = (state: IncidentState): TimeChartShape =>
-  state.level === 'easy'
-    ? easyChartOf(state.simulation, state.shownMs)
-    : customerChartOf(state.simulation, state.shownMs)
+import { easyChartOf } from './incident-charts.ts'
+import type { EasyState } from './incident-state.ts'
 
 /** Counts the same requests as the alert. One can have two symptoms. */
 export const describeRecentSymptoms = ({ requests }: IncidentSimulation, shownMs: number): string => {
@@ -65,17 +29,17 @@ export const describeRecentSymptoms = ({ requests }: IncidentSimulation, shownMs
 const easyDiagramOf = ({ incident, stopgap }: IncidentSimulation): SystemShape => {
   const part = (id: string, kind: PartKind, name = id) => ({ id, name, kind, machines: [] })
   const dbs = incident.dbs.filter(db => db !== stopgap?.drains)
-  const calls = ['carts web', 'web db', 'payments pay', 'pay bank'].map(call => call.split(' '))
+  const call = (from: string, to: string) => ({ from, to, kind: 'call' }) as const
   return {
     parts: [
       part('carts', 'clients'),
       part('web', 'balancer'),
-      part('db', 'database', `db${dbs.map(db => db.slice(2))}`),
+      part('db', 'database', `db${dbs.map(db => db.slice('db'.length)).join(',')}`),
       part('payments', 'clients'),
       part('pay', 'app'),
       part('bank', 'provider'),
     ],
-    wires: calls.map(([from = '', to = '']) => ({ from, to, kind: 'call' })),
+    wires: [call('carts', 'web'), call('web', 'db'), call('payments', 'pay'), call('pay', 'bank')],
   }
 }
 
@@ -83,7 +47,7 @@ const DIAGRAM_ROWS = 4
 const DIAGRAM_COLUMNS = 46
 const MIN_CHART_COLUMNS = 39
 /** With fewer rows, a chart leaves no room for a diagram or a story under it. */
-const MIN_STACKED_ROWS = 15
+export const MIN_STACKED_ROWS = 15
 
 /** A low stage has the diagram beside the chart, or else below its edge, to scroll to. */
 export const drawEasyDashboard = ({ simulation, shownMs }: EasyState, room: Size, theme: Theme): readonly Line[] => {
@@ -106,30 +70,6 @@ export const drawEasyDashboard = ({ simulation, shownMs }: EasyState, room: Size
     { lines: drawPanelStack([symptoms, rowsPanel(shop)], columns, room.rows, theme), width: columns },
   ]
   return joinColumns(panes, theme, PANE_GAP_COLUMNS)
-}
-
-const REPLAY_CHART_ROWS = 5
-const REPLAY_STYLES = { 'false-lead': 'dim', fault: 'bad', trace: 'plain', alert: 'plain' } as const
-
-export const drawStep = ({ kind, atMs, text }: FaultReplayStep, columns: number): readonly Line[] =>
-  wrapAfterPrefix(line(`${formatPaddedSeconds(atMs)}  `, 'dim'), line(text, REPLAY_STYLES[kind]), columns)
-
-/** The time before the alert once more, now with the fault in it. The story scrolls, but keeps the fault in sight. */
-export const drawFaultReplay = (state: EasyState, { columns, rows }: Size, theme: Theme): readonly Line[] => {
-  const { steps, shown } = replayOf(state)
-  const start = { ...state.simulation, changeLog: [], nowMs: INCIDENT_ROUND_MS }
-  const panel = timeChartPanel(easyChartOf(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000))
-  const chart = theme.screenReader ? panel.describe(theme) : panel.draw(columns, REPLAY_CHART_ROWS, theme)
-  const hasChart = rows >= MIN_STACKED_ROWS || theme.screenReader
-  const head = [line('What really happened', 'title'), ...(hasChart ? [...chart, blankLine] : [])]
-  const story = steps.slice(0, shown).flatMap(step => {
-    const { kind, text } = step
-    const stepRows = kind === 'trace' ? [truncateLine(line(text), columns, theme)] : drawStep(step, columns)
-    return stepRows.map(row => ({ kind, row }))
-  })
-  const excess = theme.screenReader ? 0 : Math.max(0, head.length + story.length - rows)
-  const hidden = story.filter(({ kind }) => kind !== 'fault').slice(0, excess)
-  return [...head, ...story.flatMap(entry => (hidden.includes(entry) ? [] : [entry.row]))]
 }
 
 const hasText = (row: Line): boolean => lineWidth(row) > 0
