@@ -25,9 +25,7 @@ base/soft-state:
   the-office-stays-closed: your-turn
   free-taxis-and-no-list: your-turn
 base/tunable-consistency:
-  or-bob-waits: an-ok-from-one-copy
-  turn-the-numbers: one-down
-  was-that-luck: they-share-a-copy
+  or-bob-waits: turn-the-numbers
   sunday-then-friday: on-its-way
   if-he-waits-a-little: an-ok-from-one-copy
   the-odds-of-a-stale-read: an-ok-from-one-copy

@@ -73,7 +73,7 @@ base/acid-or-base:
   What ACID promises: [ACID]
   To remember: ["ACID and BASE: what each suits"]
 base/tunable-consistency:
-  Two numbers to tune: [tunable consistency]
+  Share the wait: [tunable consistency]
   R + W > N: [quorum]
   R + W > N (More): [sloppy quorum]
   You are Berlin: [read repair]

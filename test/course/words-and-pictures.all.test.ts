@@ -17,7 +17,7 @@ describe('words agree with the picture', () => {
   })
 
   it.each(['s s', 'a s s'])('draws the wait for the farthest replica, after %s', keys => {
-    expect(screenOf(played('base/tunable-consistency', 'an-ok-from-one-copy', keys))).toMatch(/●━+●━+ Bob +551 ms/)
+    expect(screenOf(played('base/tunable-consistency', 'turn-the-numbers', keys))).toMatch(/●━+●━+ Bob +551 ms/)
   })
 
   it.each([80, 100, 120])("has room for Bob's answer in %i columns", columns => {
