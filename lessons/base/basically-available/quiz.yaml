@@ -92,7 +92,7 @@ items:
     options:
       - say: Its machine refuses connections
         why: A refusal is an answer. The call fails at once, and that error is caught.
-      - say: Its threads are deadlocked
+      - say: Its program hangs
         right: true
         why: The call never ends, so there is no error to catch. An optional part needs a timeout.
       - say: Its replies are corrupted
