@@ -112,7 +112,7 @@ puzzle:
       because:
         - { on: [radio], text: "Two lost heartbeats leave a gap of 15 s, in which both taxis expire." }
         - { on: [outage], text: The phone's list expired while the office was still down. }
-    - say: taxi 1 expires in 60 s
+    - say: taxi 1 forgotten by 60 s
       when: phone shows knows=t2
       on: [home]
       because: The phone cached taxi 1 while the office still listed it, and began a TTL of its own.

@@ -4,7 +4,7 @@ items:
     reasoning: true
     standalone: true
     kind: estimate
-    stem: A registry drops an entry 30 s after it was last added. A service adds itself, writes a report, sleeps for 10 s, and starts over. Tonight each report takes 50 s. For what share of the time is it listed?
+    stem: A registry drops an entry 30 s after its last heartbeat. A service sends a heartbeat, writes a report, sleeps for 10 s, and starts over. Tonight each report takes 50 s. For what share of the time is it listed?
     misconceptions: [registries-know-who-is-alive]
     unit: "%"
     answer: 50
