@@ -80,7 +80,12 @@ panels:
       - label: ""
         for: n5
         thin: true
-        bar: { text: cut off, when: not (n5 reaches n1 or n5 reaches n2 or n5 reaches n3 or n5 reaches n4), tint: bad }
+        bar:
+          - { text: cut off, when: not (n5 reaches n1 or n5 reaches n2 or n5 reaches n3 or n5 reaches n4), tint: bad }
+          - { text: reaches only Berlin, when: not (n5 reaches n2 or n5 reaches n3 or n5 reaches n4), tint: lit }
+          - { text: reaches only London, when: not (n5 reaches n1 or n5 reaches n3 or n5 reaches n4), tint: lit }
+          - { text: reaches only Oslo, when: not (n5 reaches n1 or n5 reaches n2 or n5 reaches n4), tint: lit }
+          - { text: reaches only Tokyo, when: not (n5 reaches n1 or n5 reaches n2 or n5 reaches n3), tint: lit }
         marks:
           - note: applied
             text:
@@ -237,7 +242,7 @@ goals:
     knobs: { spread: sydney-asks }
     start: w@9000 drop(replicate to n5)@9001
     knows:
-      you last asked: ["{last-asked}, and got no news", nobody yet]
+      you last asked: ["{last-asked}: no news, or no link", nobody yet]
     choices:
       sync n1: ask Berlin for news
       sync n2: ask London
@@ -255,7 +260,10 @@ goals:
         because:
           - when: ever (n5 shows step=skip-sync)
             text: Alice wrote after you had stopped asking. Her copy was lost, and nobody sends it again.
-          - text: The one city that you could reach had 8pm, but you kept asking others.
+          - { when: n5 reaches n1, text: "Only the link to Berlin worked, and Berlin is not in your loop." }
+          - { when: n5 reaches n2, text: "Only the link to London worked, and London is not in your loop." }
+          - { when: n5 reaches n3, text: "Only the link to Oslo worked, and Oslo is not in your loop." }
+          - { when: n5 reaches n4, text: "Only the link to Tokyo worked, and Tokyo is not in your loop." }
     tips:
       - If nobody has news now, can you be sure that nobody will?
       - Any of the four may be the only one that you can reach, and Alice may write at any time.

@@ -20,10 +20,10 @@ items:
     reasoning: true
     standalone: true
     kind: single
-    stem: Three replicas regularly compare their data, and keep the value with the later timestamp. A wrong price was saved at noon, and has reached all three. You restore one replica's disk from the morning's backup. What do they end up with?
+    stem: Three replicas store the time of each write with its value. They sync regularly, and keep the later one. A wrong price was saved at noon, and has reached all three. You restore one replica's disk from the morning's backup. What do they end up with?
     options:
       - say: The morning's price on all three
-        why: The backup brings back the morning's timestamp too, so that price loses every comparison.
+        why: The backup brings back the morning's time too, so that price loses every comparison.
         misconception: a-restore-is-a-write
       - say: The wrong price on all three
         right: true
