@@ -7,7 +7,6 @@
 # Keep the lessons in alphabetical order.
 base/acid-or-base:
   a-withdrawal: one-account-two-cards
-  the-price-of-the-invariant: be-the-airport
 base/basically-available:
   ads-are-optional: be-the-shop
   how-safe-is-that-ok: n2-comes-back
@@ -19,7 +18,6 @@ base/eventual-consistency:
   all-agree-and-all-are-wrong: agreed-but-on-what
   a-limit-please: a-tighter-bound
 base/soft-state:
-  a-tunnel: how-long-a-ttl
   t1-goes-home: be-north
   let-t1-rest: be-north
   the-office-stays-closed: your-turn

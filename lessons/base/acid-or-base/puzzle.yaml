@@ -28,7 +28,7 @@ panels:
       - label: Alice
         for: alice
         marks:
-          - { when: alice.add ok, text: spends, sign: ok }
+          - { when: alice.add ok, text: withdraws, sign: ok }
           - { when: alice.txn ok, text: gives }
           - { outcome: fail, text: refused, sign: bad }
           - { outcome: unknown, text: no answer, sign: bad }
@@ -52,9 +52,9 @@ panels:
       - label: Bob
         for: bob
         marks:
-          - { when: bob.add ok, text: spends, sign: ok }
-          - { when: bob.add ok min 2, text: spends, sign: ok }
-          - { when: bob.txn ok, text: takes }
+          - { when: bob.add ok, text: withdraws, sign: ok }
+          - { when: bob.add ok min 2, text: withdraws, sign: ok }
+          - { when: bob.txn ok, text: grabs }
           - { outcome: fail, text: refused, sign: bad }
           - { outcome: unknown, text: no answer, sign: bad }
 story:
@@ -72,14 +72,14 @@ story:
   lost-update: ""
   refused-at-live-node: ""
 keys:
-  w: { do: add(alice hers -1), label: Alice spends }
-  b: { do: add(bob his -1)@when(not bob.txn open), label: Bob spends, tells: Bob goes to the cash machine }
+  w: { do: add(alice hers -1), label: Alice withdraws }
+  b: { do: add(bob his -1)@when(not bob.txn open), label: Bob withdraws, tells: Bob goes to the cash machine }
   g:
     do: 'txn(alice [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
-    label: Alice gives it
+    label: Alice gives it to Bob
   m:
     do: 'txn(bob [{"f":"add","key":"hers","value":-1},{"f":"add","key":"his","value":1}])'
-    label: Bob takes it
+    label: Bob grabs her share
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
 
 results:
@@ -108,7 +108,7 @@ puzzle:
     production: Let only its owner take from a share. Everybody else has to ask.
     at: (alice.add ok and bob.add ok) or bob.add ok min 2
   tips:
-    - Giving and taking make the same change. Which database checks each of them?
+    - Giving and grabbing make the same change. Which database checks each of them?
     - Escrow is safe if only its owner takes from a share. The airport's replica of Alice's share may be stale.
     - Press w, m and b.
   solution: w@0 m@100 b@1000
