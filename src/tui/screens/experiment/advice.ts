@@ -167,6 +167,6 @@ const describeObstacle = (state: ExperimentState): string | null => {
 export const adviceOf = (state: ExperimentState): string | null => {
   const phase = phaseOf(state)
   if (phase === 'at its limit') return describeLimit(state)
-  if (phase === 'before repair') return 'A write has yet to reach every replica. Act first, or press space.'
+  if (phase === 'before repair') return 'The replicas still differ. Press space to go on, or act first.'
   return phase === 'at rest' ? (describeObstacle(state) ?? describeUnnoticed(state, !isAttack(state))) : null
 }
