@@ -78,7 +78,7 @@ const withTrial = (state: RoutineState, trial: Trial): RoutineState => {
   const isWonByHand = kind === 'passed' && trial.previous?.caseIndex === trial.caseIndex
   const shown = kind === 'asks' ? run : isWonByHand ? jumpToStop(showResult(run)) : playStageRun(run)
   const next = { ...resetSkipWarning(state), run: shown, stageMode: 'default' } as const
-  return judge(withTaskChanges(next, { trial, shownCase: trial.caseIndex, keptSteps })).state
+  return judge(withTaskChanges(next, { trial: Object.freeze(trial), shownCase: trial.caseIndex, keptSteps })).state
 }
 
 const isWon = ({ task }: RoutineState): boolean => hasFoundDilemma(task) || resultOf(task.trial!).kind === 'passed'
