@@ -255,8 +255,8 @@ goals:
     solution: { knobs: { traffic: carol }, do: write(alice likes 7)@0 cut(n3)@200 c@300 }
     wrong:
       - knobs: { traffic: carol }
-        do: write(alice likes 7)@0 crash(n2)@200 c@300
-        because: Chicago needs a reply from either of the other two. So far it has always got one.
+        do: write(alice likes 7)@0 crash(n3)@200 c@300
+        because: A dead replica refuses nothing. Chicago has to be up, and unable to answer.
   - id: per-request
     say: Serve both requests
     why: You trusted your copy for the likes, but never for the login.
