@@ -27,9 +27,9 @@ items:
     stem: A running node is isolated. Which answers count as available in CAP?
     misconceptions: [up-means-available]
     options:
-      - say: a stale value, at once
+      - say: an old value, at once
         right: true
-        why: CAP asks for an answer without an error. Whether it is up to date is a matter of consistency.
+        why: CAP asks for an answer without an error. Whether it is up to date is a matter for CAP's C, consistency.
       - say: '"try later", within a millisecond'
         why: An error is a refusal, however quick it is.
         misconception: up-means-available
