@@ -40,7 +40,7 @@ describe('replicas with wires', () => {
     const sold = rowsOf(run(bikes, 'p@500 w@1000', 1500, { saves: 'alone' }))
     expect(sold.slice(-2).map(row => row.trim())).toEqual([
       'CAP: ✓ an answer without an error',
-      'Leeds and York still offer the sold bike.',
+      'Leeds and York could sell the bike again.',
     ])
     expect(rowsOf(run(bikes, '', 400))).toHaveLength(sold.length)
   })
