@@ -89,6 +89,8 @@ keys:
     do: drop(reply from bank)@when(sent reply from bank)
     label: lose the bank's answer
     tells: The bank's next answer will be lost
+  # For a case, in which the loss comes at once and needs no announcement.
+  l: { do: drop(request to bank)@when(sent request to bank), label: lose the first request, tells: "" }
   s: { do: link(bank>shop latencyMs=1200), label: slow answers, tells: The bank's answers take 1.2 s }
 knobs:
   numbers:
@@ -166,7 +168,7 @@ goals:
       retry-new-key: ask again, with key 2
       retry: ask again, with key 1
     cases:
-      - { say: your request is lost, do: r@0, untilMs: 1500 }
+      - { say: your request is lost, do: l@0, untilMs: 1500 }
       - { say: the bank's answer is lost, do: d@0, untilMs: 1500 }
     steps:
       - say: she sees "paid"
