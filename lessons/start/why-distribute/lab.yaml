@@ -27,7 +27,7 @@ story:
   unanswered read: "A request fails // {times} requests fail"
   lost request: "{to} starts to miss requests"
   lost request receiver-down: "{to} does not answer"
-  lost request dropped: "A request to {to} is lost"
+  lost request dropped: "A message to {to} is lost"
   lost answer: ""
   refused-at-live-node: ""
   false-suspicion: ""
@@ -167,10 +167,12 @@ goals:
       - { say: all 20 get a page, when: measure ok >= 20, total: 20, now: "{ok}" }
     lost:
       - { when: front is down, because: "Every request passes through the one balancer, so it is not spare." }
-      - { when: n1..n3 is down, because: "That was the last node, so a retry has nowhere to go." }
+      - when: measure unserved >= 1 and not (visitors reaches front and front reaches visitors)
+        because: The balancer's retries cannot help a customer who is cut off from it.
       - { when: measure unserved >= 1, because: "A request was lost, and no retry could rescue it." }
     remarks:
       - { when: not n1..n3 is up, text: "Retries rescued its requests. Can the shop spare another?" }
+      - { when: did cut or did drop, text: "The shop got through that, but every machine is still running." }
     tips:
       - Customers want 25 pages a second. How many nodes does that take?
       - One node is enough, as long as the balancer is there to find it.
@@ -222,7 +224,7 @@ goals:
     knobs: { crowd: few, machines: three, needs: all }
     steps:
       - { say: kill nothing, when: not did crash }
-      - say: keep the balancer online
+      - say: the balancer is not cut off
         when: front is up and visitors reaches front and (front reaches n1 or front reaches n2 or front reaches n3)
       - { say: 5 pages fail, when: measure unserved >= 5, total: 5, now: "{unserved}" }
     lost:
