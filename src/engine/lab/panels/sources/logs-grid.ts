@@ -151,16 +151,15 @@ const nameOfEntry = ({ logs, entryText }: RaftLogsPanelData, index: number, entr
 const lostCommitCaption = (data: RaftLogsPanelData): LogCaption | undefined => {
   const { logs, commits } = data
   for (const log of logs) {
-    const lost = commits.find(
+    const missing = commits.filter(
       ({ index, entry, commitTerm }) =>
         ((log.role === 'leader' && log.term > commitTerm) || log.commitIndex >= index) && lacksEntry(log, index, entry),
     )
-    if (lost)
-      return {
-        index: lost.index,
-        text: `${nameOfEntry(data, lost.index, lost.entry)} was committed, but ${log.name} lacks it`,
-        tint: 'bad',
-      }
+    const lost = missing.find(({ entry }) => entry.command) ?? missing[0]
+    if (lost === undefined) continue
+    const { index, entry } = lost
+    const lack = logs.every(peer => lacksEntry(peer, index, entry)) ? 'no log has it' : `${log.name} lacks it`
+    return { index, text: `${nameOfEntry(data, index, entry)} was committed, but ${lack}`, tint: 'bad' }
   }
   return undefined
 }
