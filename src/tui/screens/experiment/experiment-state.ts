@@ -33,7 +33,7 @@ export interface FaultList {
   /** The run at the moment at which the offer under the cursor would strike. */
   readonly run: StageRun
   /** Set if the list opened at an earlier moment, because the story or the fault to repair was over. */
-  readonly whatIsOver: 'story' | 'fault' | null
+  readonly whatIsOver: 'run' | 'fault' | null
 }
 
 /** A run that the learner breaks by hand, on a page or in the sandbox. */

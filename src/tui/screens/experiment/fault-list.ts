@@ -116,7 +116,7 @@ function* firstListOf(state: ExperimentRun, letter: FaultLetter): Sliced<FaultLi
   const faultUs = letter === 'h' ? latestUsOf(session, [...FAULT_VERBS, 'set']) : 0
   const rewoundUs = rewoundUsOf(scene, session, Math.max(faultUs, ...plan.acts.map(({ atUs }) => atUs)))
   const moments = [
-    [letter !== 'h' && pageFaultIn(scene, letter) ? null : rewoundUs, 'story'],
+    [letter !== 'h' && pageFaultIn(scene, letter) ? null : rewoundUs, 'run'],
     [yield* presentUsOf(state), null],
     [letter === 'h' ? pastOutageUsOf(state) : null, 'fault'],
   ] as const

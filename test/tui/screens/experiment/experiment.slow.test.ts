@@ -97,7 +97,7 @@ describe('time', () => {
 
   it('rewinds a crowd that has finished', () => {
     const trial = open('start/why-distribute', 2, 'right k')
-    expect(textOf(trial)).toContain('Rewound, because the story is over')
+    expect(textOf(trial)).toContain('The run was over, so time is wound back')
   })
 
   it('names a way on after a fault that nobody notices', () => {
