@@ -115,7 +115,7 @@ knobs:
 
 predictions:
   - id: logs
-    ask: DB has no replica or cache. The merged logs say that East sold one of 10 tickets, and that West received 10 afterwards. What happened?
+    ask: DB is one machine, with no cache. The merged logs say that East sold one of 10 tickets, and that West received 10 afterwards. What happened?
     run: { do: a@200 b@270, untilMs: 700 }
     options:
       - say: DB answered with an old number.
@@ -139,8 +139,6 @@ goals:
         when: ever (delivered reply like "tickets=10" to east) and ever (delivered reply like "tickets=10" to west)
       - { say: DB saves just one sale, when: measure applied = 1 }
       - { say: East and West give up, when: east unknown and west unknown }
-    lost:
-      - { when: ever (east is down or west is down), because: A dead server cannot log that it gives up. }
     remarks:
       - { when: measure applied = 0, text: "DB has saved nothing. One write has to get through." }
       - { when: measure applied >= 2, text: "DB has saved both sales. One write must not reach it." }
@@ -179,7 +177,6 @@ goals:
         because: The bug seems to be gone, because one sale was saved before the other read.
       - when: measure ok = 1 and measure operations = 1
         because: That sale is over, so the other one can no longer overlap it.
-      - { when: measure lost >= 1, because: "A message was lost and nobody retries, so one sale cannot finish." }
     tips:
       - Both have to read before either write arrives.
       - West is the slow one now. Give it a head start.
@@ -192,14 +189,17 @@ goals:
     tradeoff: true
     why: Only East's delay matters, because it lets West read before East writes. This small test fails every time, so it can check a fix.
     steps:
-      - say: only one fault is left
+      - say: leave only one fault on
         when: >-
           measure operations >= 1 and
           ((knob duplicates=on and knob east-lag=off and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=on and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=off and knob west-lag=on))
         because: A sale is lost, but with several faults on, you cannot tell which one made the sales overlap.
-      - { say: the test still fails, when: see lost-update and measure operations = 2, column: test fails }
+      - say: keep the bug
+        when: see lost-update and measure operations = 2
+        now: [{ text: still there, when: see lost-update }, { text: gone, when: measure ok = 2 }, { text: not yet }]
+        column: the bug
     lost:
       - when: measure ok = 2 and db has tickets=8
         because: East had written before West read, so the bug needs a fault that is off.
