@@ -46,6 +46,9 @@ story:
   lost answer: The reply to {to} is lost
   refused: "Alice is refused: it is not 5"
   duplicate-applied: A change counts twice
+refusals:
+  r: { when: not alice invoked, because: "Let Alice sell first. With 8 in stock, the server would refuse her." }
+  b: { when: not alice invoked, because: "Let Alice sell first. With 3 in stock, the server would refuse her." }
 handsOn:
   messages:
     request like "add mugs=3": restock
@@ -76,15 +79,10 @@ puzzle:
       because: That is a second sale, not a retry. The till resends the first one by itself.
     - { say: the server counts it twice, when: see duplicate-applied by alice }
   lost:
-    - when: ever (sent reply to alice) and not ever (sent reply to alice and db notes "applied")
-      because: The stock was not 5, so the server refused the sale, and there is nothing to count twice.
     - when: (alice returned or alice unknown) and measure attempts of alice max >= 2
       because: The retry came when the stock was not 5, so the server refused it.
     - when: alice returned
       because: Alice has her reply, so no retry will follow.
-  remarks:
-    - when: not alice invoked and not db has mugs=5
-      text: Until the stock is back at 5, the server would refuse Alice's sale.
   tips:
     - Does the server check that nothing has happened, or only that the number is 5?
     - Bring the stock back to 5 before the retry.
