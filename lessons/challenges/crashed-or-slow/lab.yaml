@@ -226,7 +226,7 @@ goals:
         because: The fridge was fine. Its next heartbeat was still on the way.
     tips:
       - What would you hear from a dead fridge? And from one whose link is slow?
-      - One routine is quick, and another is patient. Try both.
+      - You can be quick, or patient. Try both.
       - Wake her at once. Press !, and keep waiting.
     solution: choose(suspect) choose(wait) choose(wait) choose(wait) choose(wait)
     wrong:

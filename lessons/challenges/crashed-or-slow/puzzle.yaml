@@ -102,7 +102,7 @@ puzzle:
   steps:
     - say: lamp within 1.5 s, pager within 6 s
       when: proxy,standby shows seems=dead and measure fact silence of proxy <= 1.5 and measure fact silence of standby <= 6
-      now: "{fact silence of proxy} s, {fact silence of standby} s"
+      now: "lamp {fact silence of proxy} s, pager {fact silence of standby} s"
       on: [crash]
       because:
         - when: knob proxy=two
