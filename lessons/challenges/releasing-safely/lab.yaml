@@ -49,6 +49,7 @@ panels:
     dependency:
       node: recs
       state:
+        - { text: "down, but v1 does not call it", when: recs is down and n1..n4 shows version=v1, tint: bad }
         - { text: "down ({calls of recs} calls)", when: recs is down, tint: bad }
         - text: "gets {rate recs}/s, max {capacity recs}/s"
           when: knob recs=slow and (did crash or did cut or did drop)
@@ -237,7 +238,7 @@ goals:
             }
           - when: ever (lb shows deployed=1)
             text: In 2 s, one server makes only four calls. So the trial passed, and the crash hit all four.
-          - text: The crash hit all four servers, which kept failing during the rollback.
+          - text: The crash hit all four servers. You could only roll back, and they failed until that was over.
     tips:
       - One server makes two calls a second. When would the tenth come?
       - Let only one server meet the bug, and give the bug time to show.
@@ -383,6 +384,10 @@ claims:
     run: { knobs: { recs: fast, release: all }, do: x@0, untilMs: 5000 }
     expect: measure fail = 19
     measure: fail
+  - id: shared-database
+    say: If the shared database crashes, requests fail on the servers that run v1 too.
+    run: { knobs: { recs: fast, deployed: one }, do: crash(db)@0, untilMs: 1500 }
+    expect: measure ok = 0 and measure fail >= 4
   - id: blue-green
     say: With blue-green, only the requests that were already waiting for recs fail.
     run:

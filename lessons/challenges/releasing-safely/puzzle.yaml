@@ -151,7 +151,7 @@ puzzle:
   steps:
     - say: at most 12 fail
       when: measure ok >= 1 and measure fail <= 12
-      now: "{fail}"
+      now: "{fail} failed"
       on: [load]
       because:
         - when: knob canary=three
@@ -161,7 +161,7 @@ puzzle:
         - text: The queue takes time to cause errors, and by then more servers had v2.
     - say: at most 6 fail
       when: measure ok >= 1 and measure fail <= 6
-      now: "{fail}"
+      now: "{fail} failed"
       on: [late]
       because:
         - when: knob watch=brief or knob watch=short
