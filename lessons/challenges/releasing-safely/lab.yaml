@@ -49,7 +49,7 @@ panels:
     dependency:
       node: recs
       state:
-        - { text: "down, but v1 does not call it", when: recs is down and n1..n4 shows version=v1, tint: bad }
+        - { text: "down; v1 skips it", when: recs is down and n1..n4 shows version=v1, tint: bad }
         - { text: "down ({calls of recs} calls)", when: recs is down, tint: bad }
         - text: "gets {rate recs}/s, max {capacity recs}/s"
           when: knob recs=slow and (did crash or did cut or did drop)
