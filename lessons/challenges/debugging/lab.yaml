@@ -177,6 +177,8 @@ goals:
         because: The bug seems to be gone, because one sale was saved before the other read.
       - when: measure ok = 1 and measure operations = 1
         because: That sale is over, so the other one can no longer overlap it.
+      # Only an experiment can lose a message here.
+      - { when: measure lost >= 1, because: "A message was lost and nobody retries, so one sale cannot finish." }
     tips:
       - Both have to read before either write arrives.
       - West is the slow one now. Give it a head start.
