@@ -268,6 +268,11 @@ describe('the puzzle of Raft', () => {
     },
   )
 
+  it('blames no single log once all have lost the entry', () => {
+    const session = run(lab, 'o@1000 w@1000 d@2000 h@2000', 4000)
+    expect(read(session, 'nodes')).toContain('"Alice" was committed, but no log has it')
+  })
+
   it('does not explain the election after a reboot by a refusal from before it', () => {
     const session = run(lab, 'o@1000 w@1000 d@1040 k@1640', 3640).advanceTo(6e6, {
       isAt: (_, view) => view.view('n1').role === 'leader',
