@@ -6,7 +6,10 @@ items:
     stem: Five log lines of one request, from three clocks. What is their real order?
     misconceptions: [sorted-logs-tell-the-order]
     steps:
-      - { say: "0.20 App: asking West", why: "Every other line follows from this request, whatever its timestamp says." }
+      - {
+          say: "0.20 App: asking West",
+          why: "Every other line follows from this request, whatever its timestamp says.",
+        }
       - { say: "0.65 West: asking DB", why: West needs the request first. }
       - { say: "0.17 DB: saved", why: DB saves only after West asks. Its clock is behind. }
       - { say: "0.75 West: DB said OK", why: DB answers after it saves. }
