@@ -27,6 +27,12 @@ test.each([80, 60])('five long switches fit two rows of %i columns, and the wide
   expect(rows[0]).toContain('0 timeout [4 s]  1 calls [in turn] parallel')
 })
 
+test('a hint that is too long for a row takes its short form', () => {
+  const hint = { key: 'p', label: 'cut Paris to Bern, Paris to Rome or Bern to Rome', short: 'cut a link' }
+  const labelIn = (columns: number) => shortenAndWrapKeyHints([hint], columns, 2)[0]![0]!.label
+  expect([labelIn(60), labelIn(40)]).toEqual([hint.label, hint.short])
+})
+
 const footerOf = (hints, columns = 80) =>
   fitCommonKeyHints(
     hints.map(hint => ({ label: 'a label', ...hint })),

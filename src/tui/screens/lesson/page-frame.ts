@@ -21,6 +21,8 @@ import { whatIfHintOf } from './page-what-if.ts'
 import { askingParagraphOf } from './tasks/answer.ts'
 import { unplayedPredictionOf } from './tasks/kinds.ts'
 import { feedbackOnAnswer, optionLines } from './tasks/prediction-options.ts'
+import { DILEMMA_FOUND } from './tasks/routine-lines.ts'
+import { showsFoundDilemma } from './tasks/routine-state.ts'
 
 export const stagePlanOf = (state: LessonState, { size }: ScreenContext): StagePlan =>
   planStage(pageStageOf(state), layoutOf(size))
@@ -48,7 +50,9 @@ export const wideVerdictOf = (
     const withOptions = [...question, ...optionLines(asked, columns, theme)]
     return { lines: withOptions.length <= rows ? withOptions : question, isCut: false }
   }
-  const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
+  // A dilemma is won by failing, so the picture and the reason alone would look like a loss.
+  const headline = showsFoundDilemma(state) ? line(`${DILEMMA_FOUND}. `, 'strong') : []
+  const lines = verdict === null ? [] : wrapToWidth([...headline, ...inOneParagraph(verdict)], columns)
   return { lines: truncateRows(lines, { columns, rows }, theme), isCut: lines.length > rows }
 }
 

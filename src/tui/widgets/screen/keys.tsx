@@ -9,7 +9,7 @@ export interface KeyHint {
   /** Empty for a word that stands among the keys, such as "done". */
   readonly key: string
   readonly label: string
-  /** Replaces the label when the footer is full. */
+  /** Replaces the label when the footer is full, or when the label alone is too long for a row. */
   readonly short?: string
   /** Replaces the hint if the footer has room for it, if need be without its minor keys. */
   readonly spelledOut?: Pick<KeyHint, 'key' | 'label'>
@@ -94,10 +94,13 @@ const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (rea
 
 /** The result has more than `maxRows` rows if shortening all knob hints is not enough. */
 export const shortenAndWrapKeyHints = (
-  hints: readonly KeyHint[],
+  fullHints: readonly KeyHint[],
   columns: number,
   maxRows: number,
 ): readonly (readonly KeyHint[])[] => {
+  const hints = fullHints.map(hint =>
+    fitInOneRow([hint], columns) ? hint : { ...hint, label: hint.short ?? hint.label },
+  )
   const fewestPossibleRows = wrapKeyHints(hints.map(withOnlyCurrentValue), columns).length
   const rows = Math.max(maxRows, fewestPossibleRows)
   const hasRoom = (candidates: readonly KeyHint[]): boolean =>

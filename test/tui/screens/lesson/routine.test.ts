@@ -119,6 +119,17 @@ describe('a machine that the learner operates', () => {
     expect(reached(trial)).toHaveLength(1)
   })
 
+  it('says that a dilemma has been found where the picture hides the words', () => {
+    const trial = openWorker('no-key', { columns: 60, rows: 18 }).press('1 3').play()
+    expect(screenOf(trial)).not.toContain('dilemma')
+    expect(screenOf(trial.press('! 3 1').play())).toContain('You have found a dilemma. Nobody sent the email.')
+  })
+
+  it('shows what the machine knows under the words, if its picture does not fit there too', () => {
+    const trial = new Trial(bundledCourse, { columns: 60, rows: 18 })
+    expect(screenOf(trial.openPage('failures/byzantine', 'believe-the-commander'))).toMatch(/your order +"attack"/)
+  })
+
   it('can be the first page that goes deeper, without a start of its own', () => {
     const pages = '## First\nstart:\n\nHello.\n\n## Deeper\noptional:\ngoal: one-email\n\nSend it.\n'
     const { lesson } = openToy(pages, undefined, WORKER_LAB).lesson

@@ -78,12 +78,19 @@ const placeControls = (state: LessonState, context: ScreenContext, showsTimeline
     : across
 }
 
-/** A screen that shows one pane at a time repeats the picture under a prediction or a decision, if it fits there. */
+/**
+ * A screen that shows one pane at a time repeats the picture under a prediction or a decision, if it fits there. A
+ * decision falls back on what the machine knows.
+ */
 const pictureUnderQuestion = (state: LessonState, layout: Layout, { theme }: ScreenContext): readonly Line[] => {
-  const asks = unplayedPredictionOf(state) !== null || situationOnPage(state) !== null
+  const isDeciding = situationOnPage(state) !== null
+  const asks = isDeciding || unplayedPredictionOf(state) !== null
   if (layout.isSideBySide || theme.screenReader || layout.rows < 1 || !asks) return []
-  const { height, draw } = layOutPageStage(pageStageOf(state), layout, theme)
-  return height > 0 && height <= layout.rows ? [blankLine, ...draw(0).slice(0, height)] : []
+  const stage = pageStageOf(state)
+  const fitting = (isDeciding ? [stage, { ...stage, showList: [] }] : [stage])
+    .map(one => layOutPageStage(one, layout, theme))
+    .find(({ height }) => height > 0 && height <= layout.rows)
+  return fitting ? [blankLine, ...fitting.draw(0).slice(0, fitting.height)] : []
 }
 
 const textOfRun = (state: LessonState, context: ScreenContext, layout: Layout): PagedText => {

@@ -14,7 +14,7 @@ import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
 import { hasNumericOption } from '../../../widgets/prose/numbered-options.ts'
 import { withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
 import { conditionMark, stepLines, type TaskRoom, unbroken } from '../checklist.ts'
-import { casesToWatchOf, type RoutineState } from './routine-state.ts'
+import { casesToWatchOf, type RoutineState, showsFoundDilemma } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
 const labelIn = (trial: Trial, choice: string): string =>
@@ -142,9 +142,9 @@ const describeStep = (step: GoalPart, judged: Trial | null, shownCase: number): 
  * No step has a mark before the verdict, because that would tell what the machine cannot know. A dilemma is found by
  * failing, so it gets a headline of its own instead of a tick beside the damage.
  */
-const checklistOf = ({ task, verdict }: RoutineState, theme: Theme) => {
-  const { goal, trial, isReached, shownCase } = task
-  if (goal.machine.isDilemma && verdict?.kind === 'solved')
+const checklistOf = (state: RoutineState, theme: Theme) => {
+  const { goal, trial, isReached, shownCase } = state.task
+  if (showsFoundDilemma(state))
     return {
       mark: line(`${theme.glyph.note} `, 'accent'),
       headline: DILEMMA_FOUND,

@@ -19,6 +19,9 @@ export type RoutineState = PageState<RoutineTask>
 export const situationOnPage = ({ task }: PageState): Situation | null =>
   task.kind === 'routine' && task.trial !== null ? openSituationOf(task.trial) : null
 
+export const showsFoundDilemma = ({ task, verdict }: PageState): boolean =>
+  task.kind === 'routine' && task.goal.machine.isDilemma && verdict?.kind === 'solved'
+
 /** A single case is the whole story, so it is not listed. */
 export const casesToWatchOf = ({ results }: Trial): Trial['results'] => (results.length > 1 ? results : [])
 
