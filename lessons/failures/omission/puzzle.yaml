@@ -50,13 +50,22 @@ handsOn:
   messages:
     replicate to office: sale
 
+knobs:
+  # Records the latest fault, so that a remark speaks only of that one.
+  fault: { values: { none: {}, loss: {}, till: {}, office: {} } }
 keys:
   d:
-    do: drop(replicate from till)@when(sent replicate from till)
+    do: drop(replicate from till)@when(sent replicate from till) set(fault=loss)@when(lost replicate from till)
     label: lose the next sale
     tells: The next sale will be lost
-  e: { do: crash(till) restart(till disk-lost), label: replace the till, tells: A brand-new till takes over }
-  k: { do: crash(office) restart(office), label: reboot the office, tells: The office reboots with its disk }
+  e:
+    do: crash(till) restart(till disk-lost) set(fault=till)
+    label: replace the till
+    tells: A brand-new till takes over
+  k:
+    do: crash(office) restart(office) set(fault=office)
+    label: reboot the office
+    tells: The office reboots with its disk
   w: { do: add(till log 1), label: sell }
 
 results:
@@ -69,10 +78,10 @@ puzzle:
     - { say: the till gets an ack, when: till ok }
     - { say: that sale is not booked, when: see acked-write-lost }
   remarks:
-    - when: till ok and measure lost >= 1 and not till shows sent=0
+    - when: knob fault=loss and till ok and not till open
       text: The lost sale got no ack, so the till retried.
-    - when: ever (till ok and office is down) and not till shows sent=0
-      text: The office stores each sale before it acks, so the reboot lost nothing.
+    - when: knob fault=office
+      text: The office stores each sale on disk before it acks, so the reboot lost nothing.
   tips:
     - When does the office acknowledge a sale without keeping it?
     - Make a new sale look like a duplicate. Where does its number come from?

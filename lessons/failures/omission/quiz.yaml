@@ -22,6 +22,7 @@ items:
   - id: agent-config
     page: a-till-and-an-office
     explainedIn: none
+    optional: true
     reasoning: true
     kind: line
     stem: Records disappear under heavy load, and nobody is told. Which line causes that?
@@ -48,7 +49,6 @@ items:
   - id: checksum-only
     page: count-at-both-ends
     difficulty: easy
-    optional: true
     reasoning: true
     kind: single
     stem: Sales have a checksum, but no sequence number. Of five sales, the second is lost, and the fourth arrives damaged. Which does the office notice?
