@@ -85,6 +85,16 @@ panels:
         - { text: "Database: count 0, highest token {store.fence}", anyRun: true }
         - { text: "Database: count {store.visitors}", anyRun: true }
         - { text: "Database: count 0", anyRun: true }
+  desk:
+    kind: path
+    title: your view
+    boxes:
+      - { name: North, lines: [] }
+      - { name: you, lines: [["count {store.visitors}", count 0]] }
+      - { name: South, lines: [] }
+    arrows:
+      - - { from: North, to: you, label: { text: "{store.request}", when: store shows sender=n1 } }
+        - { from: South, to: you, label: { text: "{store.request}", when: store shows sender=n2 } }
 cards:
   door: ["token {token}"]
   locks: ["{holder}"]
@@ -120,6 +130,12 @@ keys:
       release(replicate like "put" from n1)@when(sent replicate like "put" from n1)+900
     label: delay North
     tells: North's write will take 0.9 s longer
+  v:
+    do: >-
+      hold(replicate like "put" from n2)@when(sent replicate like "put" from n2)
+      release(replicate like "put" from n2)@when(sent replicate like "put" from n2)+700
+    label: delay South
+    tells: South's write will take 0.7 s longer
   k: { do: crash(n1), label: kill North, tells: North dies }
 handsOn:
   messages:
@@ -129,7 +145,7 @@ handsOn:
     acknowledge like "stored": OK
     acknowledge like "refused": refusal
     control like "lease,": lease
-  people: [{ on: [look-at-the-clock-first], keys: [] }]
+  people: [{ on: [look-at-the-clock-first, a-number-for-each-lease], keys: [] }]
 knobs:
   fence:
     key: e
@@ -204,29 +220,36 @@ goals:
         because: That door's lease expired before its check, so it started over. Both are counted.
   - id: fence
     say: Keep the count right
-    why: You remembered South's token when it read, and refused North's lower one. North started over with token 3.
+    why: You remembered each higher token, even that of a read, and refused any lower one. So North started over with token 3.
     you: store
     knobs: { fence: all }
     start: w@0 b@0
+    picture: desk
     knows:
       request: "{sender} wants to {request} the count"
       its token: "{token}"
       you remember: "token {fence}"
     choices:
       serve: serve it
-      serve-and-record: serve it, and remember its token
+      serve-and-record: serve it, and remember its higher token
       refuse: refuse it
     cases:
       - { say: North freezes for 2 s, do: pause(n1 2000)@300, untilMs: 3200 }
+      # Ends before South starts over, because each further token would call for one more case.
+      - { say: both writes are late, do: x@0 v@0, untilMs: 2780 }
       - { say: North's write is 0.9 s late, do: x@0, untilMs: 2600 }
     steps:
-      - say: the count ends at 2
-        when: store has visitors=2
+      - say: no update is lost
+        when: store has visitors=2 or (store has visitors=1 and measure applied = 1 and store shows refused=2)
     lost:
       - when: store notes "refused a valid token" and ever (sent acknowledge like "value" to n2) and not store shows fence=2 and not store shows fence=3
         because: You did not remember token 2 when South read, so you had nothing to tell a late write by.
       - when: store notes "refused a valid token"
         because: You refused a token that was not lower than yours. Nothing told you that its lease was over.
+      - when: ever (store shows fence=3 and sent acknowledge like "stored" to n2)
+        because: You remembered token 3, yet served South's write with token 2, after North had read the count.
+      - when: measure applied = 2 and store has visitors=1 and ever (store notes "fenced off")
+        because: You did not remember token 3 when North read again. So South's late write looked valid, and both wrote 1.
       - when: >-
           measure applied = 2 and store has visitors=1
           and ever (store shows fence=2 and sent acknowledge like "stored" to n1)
@@ -239,7 +262,7 @@ goals:
       - Remember each higher token, even that of a read. Serve an equal one, and refuse a lower one.
     solution: >-
       choose(serve-and-record) choose(serve-and-record) choose(serve) choose(refuse)
-      choose(serve-and-record) choose(serve)
+      choose(serve-and-record) choose(serve) choose(refuse)
     wrong:
       - do: >-
           choose(serve) choose(serve) choose(serve-and-record) choose(refuse)

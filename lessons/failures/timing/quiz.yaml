@@ -29,7 +29,7 @@ items:
     page: every-check-leaves-a-gap
     reasoning: true
     kind: line
-    stem: The program freezes for a minute, but its clock runs on. Just before which line can that wipe out the next holder's work?
+    stem: This program keeps extending its lease. It freezes for a minute, but its clock runs on. Just before which line can that wipe out the next holder's work?
     misconceptions: [late-is-harmless]
     language: python
     code: |

@@ -36,6 +36,9 @@ it.each([
   ['1 1 1 1', 'You did not remember token 2 when South read'],
   ['1 1 1 3', 'You did not remember token 2 when South read'],
   ['2 2 1 1', "You remembered token 2, yet served North's write"],
+  ['2 2 1 3 1 1', 'You did not remember token 3 when North read again'],
+  ['2 2 1 3 1 2', 'You did not remember token 3 when North read again'],
+  ['2 2 1 3 2 1 1', "You remembered token 3, yet served South's write"],
   ['2 2 3', 'You refused a token that was not lower than yours'],
 ])('the database that chooses %s is told its mistake', (keys, mistake) => {
   expect(textOf(after('a-number-for-each-lease', keys.split(' ')))).toContain(mistake)
