@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { createDiskMemoizer } from '../../../course/loading/read-lessons.ts'
+import { createDiskMemoizer } from '../../../course/loading/disk-memoizer.ts'
 import { defaultWorkerPoolOptions } from '../../../tui/app/effects/parallel-sweep.ts'
 import { type LessonPrintOptions, renderLessonAsMarkdown } from './lesson-notes.ts'
 

@@ -1,3 +1,4 @@
+import { memoizeLast, memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { mapInSlices, runToCompletion, type Sliced } from '../../kernel/sliced.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { GoalPart, MachineCase, MachineGoal, ResolvedRunDefinition } from '../definition/tasks.ts'
@@ -75,11 +76,11 @@ function* withOtherCases(trial: Trial): Sliced<Trial> {
   return { ...trial, results, caseIndex: found ?? cases.length - 1 }
 }
 
-export const startTrial = (lab: Lab, goal: MachineGoal): Trial => {
+export const startTrial = memoizeLast((lab: Lab, goal: MachineGoal): Trial => {
   const start = { lab, goal, routine: [] }
   const results = [tryCase(start, goal.machine.cases[0]!)]
   return runToCompletion(withOtherCases({ ...start, results, caseIndex: 0, previous: null }))
-}
+})
 
 /** `choice` must be one of the open situation's. */
 export function* trialAfterChoiceInSlices(trial: Trial, choice: string): Sliced<Trial> {
@@ -115,6 +116,9 @@ export const isStepKept = ({ results, goal }: Trial, step: GoalPart): boolean | 
 export const choicesIn = ({ commands }: ResolvedRunDefinition): readonly string[] =>
   commands.flatMap(({ do: command }) => (command.verb === 'choose' ? command.choice : []))
 
+/** By choice. A goal's solution and its wrong attempts mostly begin alike, and each choice may play every case. */
+const nextTrialsOf = memoizeWeakly((_: Trial) => new Map<string, Trial>())
+
 /**
  * Makes the choices in order, and starts again after each verdict, as the solution of a dilemma needs. The last trial
  * is still open if the choices run out, or if one of them is not offered.
@@ -124,7 +128,10 @@ export const trialsAfterChoices = (trial: Trial, choices: readonly string[]): re
   const situation = openSituationOf(trial)
   if (choice === undefined) return [trial]
   if (situation === null) return [trial, ...(trial.previous ? trialsAfterChoices(firstTrialOf(trial), choices) : [])]
-  return situation.choices.includes(choice) ? trialsAfterChoices(trialAfterChoice(trial, choice), rest) : [trial]
+  if (!situation.choices.includes(choice)) return [trial]
+  const next = nextTrialsOf(trial).get(choice) ?? trialAfterChoice(trial, choice)
+  nextTrialsOf(trial).set(choice, next)
+  return trialsAfterChoices(next, rest)
 }
 
 /** Whether these finished trials reach the goal: one passes every case, or in a dilemma each step is kept by one. */

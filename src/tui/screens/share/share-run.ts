@@ -51,12 +51,13 @@ export const exportRunForSharing = (
 ): string => {
   const { seed, settings, commands, endUs } = parsedCode
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
-  const run = runLab(lab, inputs, { trace: true, collectsDisplayData: true, tracksGoalsAndLinearizability: false })
-  if (format === 'mermaid') return toMermaid(run)
-  if (format === 'shiviz') return toShiviz(run)
+  const run = () =>
+    runLab(lab, inputs, { trace: true, collectsDisplayData: true, tracksGoalsAndLinearizability: false })
+  if (format === 'mermaid') return toMermaid(run())
+  if (format === 'shiviz') return toShiviz(run())
   const title = `netsplit: ${sanitizeLine(lab.title)}`
   if (format === 'summary') {
-    const visibleStory = run.story.filter(({ atUs }) => atUs >= setupEndUsOf(lab))
+    const visibleStory = run().story.filter(({ atUs }) => atUs >= setupEndUsOf(lab))
     const code = formatRunCode({ ...lab, id: publicLabId(lab.id) }, parsedCode)
     return [
       escapeMarkdown(title),
