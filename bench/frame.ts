@@ -158,11 +158,8 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
     const [lesson = '', wanted] = name.split(':')
     const page = course
       .lesson(lesson)
-      .pages.toSorted((a, b) => a.number - b.number)
-      .find(({ id, number, task, showList }) =>
-        wanted === undefined
-          ? task.kind === 'goal' && namesInShowList(showList, 'panel').length > 0
-          : [id, `${number}`].includes(wanted),
+      .pages.find(({ id, task, showList }) =>
+        wanted === undefined ? task.kind === 'goal' && namesInShowList(showList, 'panel').length > 0 : id === wanted,
       )
     if (page === undefined) {
       tell(name, 'no such page with a panel', null)
@@ -176,7 +173,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
 
 /** Only one program runs at a time, so that neither takes the processor from the other. */
 const pageLatencies = async (program: string, { lesson, page, letters }: Target, count: number): Promise<number[]> => {
-  const args = [program, 'learn', lesson, '--page', `${page.number}`]
+  const args = [program, 'learn', lesson, '--page', page.id]
   const terminal = startTerminal({ ...SIZE, command: process.execPath, args })
   try {
     await terminal.runUntil(/space (run|stop|play|replay|pause|skip)/)
@@ -209,7 +206,7 @@ const compare = async (checkout: string, names: readonly string[], keys: number)
       theirs.push(...(await pageLatencies(other, target, Math.ceil(keys / ROUNDS))))
     }
     const [median, base, slowest] = [quantile(ours, 0.5), quantile(theirs, 0.5), Math.max(...ours)]
-    const name = `${target.lesson}:${target.page.number}`
+    const name = `${target.lesson}:${target.page.id}`
     const against = (one: number, other: number): string => `${one.toFixed(1)} ms against ${other.toFixed(1)} ms`
     tell(name, `median ${against(median, base)}, slowest ${against(slowest, Math.max(...theirs))}`, null)
     results.push({ name, median, ratio: median / base, slowest })

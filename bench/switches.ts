@@ -19,7 +19,7 @@ const RIGHT = '\x1b[C'
 
 interface Target {
   readonly lesson: string
-  readonly page: number
+  readonly page: string
   /** Such a page plays its run on space, and enter skips to the verdict. */
   readonly isLinedUp: boolean
   /** What the stage shows once the first switch has been changed. */
@@ -46,13 +46,13 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       if (trial === null || trial.lesson.controls.switches.length === 0) return []
       const isLinedUp = linesUpSwitches(trial.lesson.run.direction)
       const result = resultRowsOf(trial.press(isLinedUp ? 'right space enter' : 'right').rows)
-      return { lesson: id, page: currentPageOf(trial.lesson).number, isLinedUp, result }
+      return { lesson: id, page: currentPageOf(trial.lesson).id, isLinedUp, result }
     }),
   )
 }
 
 const measure = async ({ lesson, page, isLinedUp, result }: Target, home: string) => {
-  const args = ['learn', lesson, '--page', `${page}`, '--fresh']
+  const args = ['learn', lesson, '--page', page, '--fresh']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
   try {
     await terminal.runUntil('›')
@@ -109,7 +109,8 @@ export const main = async (names: readonly string[]): Promise<void> => {
         `${name.padEnd(26)}${value.toFixed(2).padStart(7)} x node  ${value <= limit ? 'within' : 'OVER'} ${limit}`,
     ),
     ...slowest.map(
-      ({ name, keyMs, resultMs }) => `  ${name.padEnd(40)}key ${keyMs.toFixed(0)} ms, result ${resultMs.toFixed(0)} ms`,
+      ({ name, keyMs, resultMs }) =>
+        `  ${name.padEnd(52)} key ${keyMs.toFixed(0)} ms, result ${resultMs.toFixed(0)} ms`,
     ),
   ]
   process.stdout.write(`${rows.join('\n')}\n`)

@@ -21,7 +21,7 @@ const MAX_DRAWS = 5
 
 interface Target {
   readonly lesson: string
-  readonly page: number
+  readonly page: string
   readonly keys: readonly string[]
   /** The controls and the time bar at the stop after the keys. */
   readonly stop: string
@@ -36,15 +36,15 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
     ({ id }) => names.length === 0 || names.some(name => id.includes(name)),
   )
   return lessons.flatMap(({ id }) =>
-    course.lesson(id).pages.flatMap(({ task, number }, index) => {
+    course.lesson(id).pages.flatMap(({ task, id: page }, index) => {
       for (let draw = 0; draw < MAX_DRAWS && (task.kind === 'goal' || task.kind === 'puzzle'); draw++) {
         const trial = new Trial(course, SIZE).openLesson(id, index + 1)
-        const keys: readonly string[] = wanderingKeys(trial.lesson, `${draw} ${id} ${number}`)
+        const keys: readonly string[] = wanderingKeys(trial.lesson, `${draw} ${id} ${page}`)
         for (const key of keys) trial.press(key)
         const stop = stopOf(trial.play().rows.join('\n'))
         const isWon = trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
         if (!isWon && searchForTip(trial.press('t t t').lesson))
-          return { lesson: id, page: number, keys, stop, tip: tipOf(trial.lesson)! }
+          return { lesson: id, page, keys, stop, tip: tipOf(trial.lesson)! }
       }
       return []
     }),
@@ -52,7 +52,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
 }
 
 const measureMs = async ({ lesson, page, keys, stop, tip }: Target, home: string): Promise<number> => {
-  const args = ['learn', lesson, '--page', `${page}`, '--fresh', '--no-color']
+  const args = ['learn', lesson, '--page', page, '--fresh', '--no-color']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
   try {
     await terminal.runUntil('? keys')

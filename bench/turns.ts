@@ -29,9 +29,9 @@ interface Turn {
 
 const pageCounterOn = (screen: string): string | undefined => /[●○] +(\d+\/\d+)/.exec(screen)?.[1]
 
-/** Turns pages from the one with this permanent number, for as long as the key does so without an answer. */
-const walk = async ({ id }: Lesson, from: number, direction: Direction, home: string): Promise<readonly Turn[]> => {
-  const args = ['learn', id, '--page', `${from}`, '--fresh']
+/** Turns pages from the one with this id, for as long as the key does so without an answer. */
+const walk = async ({ id }: Lesson, from: string, direction: Direction, home: string): Promise<readonly Turn[]> => {
+  const args = ['learn', id, '--page', from, '--fresh']
   const terminal = startTerminal({ cols: 120, rows: 40, home, args, seesOpeningPages: true })
   const counter = (): string | undefined => pageCounterOn(terminal.screen())
   const isWhole = (): boolean => counter() !== undefined && !terminal.screen().includes(OPENING_TEXT)
@@ -77,15 +77,15 @@ export const main = async (names: readonly string[]): Promise<void> => {
     .map(({ id }) => course.lesson(id))
   const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   // The first start makes the code cache.
-  await walk(lessons[0]!, lessons[0]!.pages[0]!.number, 'forward', home)
+  await walk(lessons[0]!, lessons[0]!.pages[0]!.id, 'forward', home)
   const bare: number[] = []
   const turns: Turn[] = []
   for (const lesson of lessons) {
     const pages = mainPath(lesson.pages)
     const starts = pages.filter((_, index) => index === 0 || pages[index - 1]!.task.kind === 'questions')
     bare.push(bareNodeMs())
-    for (const { number } of starts) turns.push(...(await walk(lesson, number, 'forward', home)))
-    turns.push(...(await walk(lesson, pages.at(-1)!.number, 'back', home)))
+    for (const { id } of starts) turns.push(...(await walk(lesson, id, 'forward', home)))
+    turns.push(...(await walk(lesson, pages.at(-1)!.id, 'back', home)))
   }
   rmSync(home, { recursive: true, force: true })
   const nodeMs = quantile(bare, 0.5)

@@ -36,7 +36,7 @@ const eventsOfLesson = (course: Course, lesson: string): readonly NewProgressEve
       const [option, truth] = [options[isRightAt(at) ? 1 : 0]!.id, options[1]!.id]
       return [
         { kind: 'predicted', lesson, prediction, option, certainty: 2 },
-        { kind: 'observed', lesson, prediction, option: truth, truth },
+        { kind: 'observed', lesson, prediction, truth },
       ]
     }),
     ...goals.map(({ id: goal }): NewProgressEvent => ({ kind: 'goal-reached', lesson, goal, code })),
