@@ -220,7 +220,7 @@ goals:
         because: That door's lease expired before its check, so it started over. Both are counted.
   - id: fence
     say: Keep the count right
-    why: You remembered each higher token, even that of a read, and refused any lower one. So North started over with token 3.
+    why: When the next holder read, you remembered its token, and refused any lower one. So North started over with token 3.
     you: store
     knobs: { fence: all }
     start: w@0 b@0
