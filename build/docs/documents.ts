@@ -12,8 +12,8 @@ const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
 const PARTLY_GENERATED = [
   ...['labs', 'conditions', 'lessons', 'quizzes', 'panels', 'protocols'].map(name => `reference/${name}`),
-  'writing/tutorial',
-  'writing/cases',
+  'reference/practice-files',
+  'writing/first-lesson',
 ]
 
 /** The documents that are made from the source. A test says when one of them is out of date. */

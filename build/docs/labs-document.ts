@@ -1,10 +1,12 @@
 import * as z from 'zod'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { caseSchema } from '../../src/course/cases/case-schema.ts'
+import { exerciseSchema } from '../../src/course/exercises/exercise-schema.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/questions/quiz-question.ts'
+import { briefSchema } from '../../src/design/briefs/brief-schema.ts'
 import { allDetectors } from '../../src/engine/check/findings/detectors.ts'
 import { groupBy } from '../../src/engine/kernel/group-by.ts'
 import { nodeId } from '../../src/engine/kernel/ids.ts'
@@ -80,6 +82,9 @@ const valuesOf = ({ const: only, enum: several, items }: Schema): readonly strin
 
 const isLiveLabel = ({ properties = {} }: Schema): boolean => Object.keys(properties).join() === 'text,when,latest,tint'
 
+/** The paths of a lab's and a brief's fields whose own fields are on another page. */
+const LISTED_ELSEWHERE = ['panels', 'design', 'rounds.days', 'rounds.promises']
+
 /** Links have a table of their own. `firstPaths` maps each set of fields to the member that lists it in full. */
 const memberList = (
   objects: readonly Schema[],
@@ -95,8 +100,8 @@ const memberList = (
     const isNeeded = objects.every(one => one.required?.includes(name))
     const values = valuesOf(schema)
     const choice = values.length === 0 ? '' : ` Write ${either(values)}.`
-    // Panels have a page of their own, and live labels a section in it. Only their own kind lists gauges in full.
-    const isListedElsewhere = name === 'panels' || (name === 'gauges' && !isNeeded)
+    // Live labels have a section of their own. Only their own kind of panel lists gauges in full.
+    const isListedElsewhere = LISTED_ELSEWHERE.includes(`${parent}${name}`) || (name === 'gauges' && !isNeeded)
     const parts = isListedElsewhere ? [] : objectsIn(schema).filter(one => !isLiveLabel(one))
     const line = `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${choice}`
     const [path, fields] = [`${parent}${name}`, JSON.stringify(parts.map(one => [one.properties, one.required]))]
@@ -125,6 +130,7 @@ const LAB_FIELD_HEADINGS: { readonly [field: string]: string } = {
   predictions: 'Predictions',
   goals: 'Goals',
   puzzle: 'Puzzle',
+  results: 'Results, what-ifs and experiments',
   claims: 'Claims',
 }
 
@@ -174,7 +180,7 @@ const manualSection = ({ choices, facts = {} }: NonNullable<AnyProtocol['manual'
   })
   const known = Object.entries(facts).map(([label, meaning]) => `- ${code(label)}: ${meaning}`)
   return [
-    'A learner can [operate it](../writing/goals.md#goals-that-are-won-as-a-machine) with these choices:',
+    'A learner can [operate it](goals.md#goals-that-are-won-as-a-machine) with these choices:',
     table(['choice', 'its default label'], rows),
     ...(known.length === 0 ? [] : ['It then also has these facts:', known.join('\n')]),
   ].join('\n\n')
@@ -207,7 +213,11 @@ const storyOfLab = (document: string): string => {
   const blocks = [...document.matchAll(/^```yaml \+?(\S*lab\.yaml)\n(.*?)^```/gms)]
   const text = blocks.flatMap(([, file, part]) => (file === blocks[0]![1] ? part : [])).join('\n')
   const lab = resolveLabWithBuiltIns(
-    loadLabDefinition({ file: 'docs/writing/tutorial.md', text }, { id: 'example', title: '' }, createLabEvaluator()),
+    loadLabDefinition(
+      { file: 'docs/writing/first-lesson.md', text },
+      { id: 'example', title: '' },
+      createLabEvaluator(),
+    ),
   )
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
@@ -221,6 +231,8 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
   'panel kinds': () => objectsOf(panelSchema).map(panelSection).join('\n\n'),
   questions: () => questionList(quizQuestionSchema),
   'case questions': () => questionList(caseSchema.shape.question),
+  exercise: () => memberList(objectsOf(exerciseSchema)),
+  brief: () => memberList(objectsOf(briefSchema)),
   'taken keys': () =>
     keysThatLabsCannotBind
       .filter(key => /^[a-z]$/i.test(key))

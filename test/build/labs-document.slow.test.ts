@@ -20,12 +20,12 @@ import { keysThatLabsCannotBind } from '../../src/tui/widgets/keymap.ts'
 import { WORKER_LAB } from '../tui/screens/lesson/worker-lesson.ts'
 
 const text = readFileSync('docs/reference/conditions.md', 'utf8')
-const blocks = [...readFileSync('docs/writing/tutorial.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms)].map(
-  ([, , file = '', content = '']) => ({
-    file,
-    content,
-  }),
-)
+const blocks = [
+  ...readFileSync('docs/writing/first-lesson.md', 'utf8').matchAll(/^```(\w*) ?(\S*)\n(.*?)^```$/gms),
+].map(([, , file = '', content = '']) => ({
+  file,
+  content,
+}))
 
 const fileNamed = (name: string): TextFile => ({
   file: name,
@@ -37,20 +37,11 @@ test('the lab of the tutorial can be played, and becomes a lesson in which every
     id: 'my-lessons/cache',
     lab: fileNamed('lab.yaml'),
     lesson: fileNamed('lesson.md'),
-    quiz: fileNamed('quiz.yaml'),
   }
   const rules = { reservedKeys: keysThatLabsCannotBind, findPageProblems }
   const { lesson, errors } = checkLesson(files, createLabEvaluator(), rules)
   expect(errors).toEqual([])
-  expect(lesson?.pages.map(({ task }) => task.kind)).toEqual([
-    'read',
-    'goal',
-    'goal',
-    'predict',
-    'answer',
-    'questions',
-    'read',
-  ])
+  expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'goal', 'predict', 'answer', 'read'])
   const played = resolveLabWithBuiltIns(lesson.lab)
   expect(describeKeysToGoal(lesson, played, lesson.pages[1], played.goals[0])).toBe('Press r, then w, then r.')
 })

@@ -1,5 +1,5 @@
 import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { applyPatch } from 'diff'
 import { expect, onTestFinished, test } from 'vitest'
 import { netsplit, type Outcome } from '../cli/session.ts'
@@ -89,7 +89,10 @@ const follow = async (examples: readonly Example[], home: string): Promise<void>
     if ('file' in example) {
       // A block named +FILE is added to that file.
       if (example.file.startsWith('+')) appendFileSync(example.file.slice(1), `\n${example.text}`)
-      else writeFileSync(example.file, example.text)
+      else {
+        mkdirSync(dirname(example.file), { recursive: true })
+        writeFileSync(example.file, example.text)
+      }
       continue
     }
     if (example.line.startsWith('rm ')) {
@@ -114,15 +117,17 @@ test('the main documents have examples', () => {
       'docs/reference/commands.md',
       'docs/learning/designs.md',
       'docs/learning/exercises.md',
-      'docs/writing/tutorial.md',
+      'docs/writing/first-lesson.md',
       'docs/teaching/workshop.md',
+      'docs/writing/goals.md',
+      'docs/writing/questions.md',
       'docs/writing/exercises.md',
     ]),
   )
 })
 
 /** The examples of these take longest. */
-const LEFT_TO_ALL = /workshop|writing-exercises|tutorial|python/
+const LEFT_TO_ALL = /workshop|writing\/(first-lesson|goals|exercises)|python/
 
 test.each(documents.filter(({ name }) => sweepsAreWhole || !LEFT_TO_ALL.test(name)))(
   'the examples of $name end with the exit codes that it states',

@@ -7,7 +7,8 @@ import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
-const [entry, example] = [...readFileSync('docs/writing/cases.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
+const guide = readFileSync('docs/writing/questions.md', 'utf8')
+const [entry, example] = [...guide.matchAll(/```yaml my-lessons\/(?:quiz|cases\/).*?\n(.*?)```/gs)].map(
   ([, text]) => text,
 )
 
@@ -15,7 +16,10 @@ const courseWith = (text: string | null) => {
   const folder = temporary()
   cpSync('test/trial-course', folder, { recursive: true })
   mkdirSync(join(folder, 'trial/cases'))
-  writeFileSync(join(folder, 'trial/quiz.yaml'), entry.replace('retries/charged-twice', 'letters/your-first-answer'))
+  writeFileSync(
+    join(folder, 'trial/quiz.yaml'),
+    entry.replace('prices/an-ok-is-not-a-copy', 'letters/your-first-answer'),
+  )
   if (text !== null) writeFileSync(join(folder, 'trial/cases/lost-replies.yaml'), text)
   return folder
 }

@@ -31,7 +31,7 @@ const MAX_OUTCOME_LIMIT = 50_000
 export const lessonCommand = defineCommand({
   command: 'lesson <action> [target]',
   describe: 'Create a lesson of your own, or check your lessons',
-  details: 'The guide to writing labs and lessons is docs/writing/tutorial.md in the netsplit package.',
+  details: 'The guide to writing labs and lessons is docs/writing/first-lesson.md in the netsplit package.',
   positionals: {
     action: { ...optionalPositional('What to do'), choices: ['new', 'check'] },
     target: optionalPositional(

@@ -30,7 +30,9 @@ const value = z.strictObject({
     .exactOptional()
     .describe('Other decisions that this value leaves without effect, each with the value that the board then shows.'),
   price: z.number().min(0).exactOptional().describe('What it costs besides the machines that it adds (default 0).'),
-  drawback: text.exactOptional().describe('What a design gives up with this value, in a sentence.'),
+  drawback: text
+    .exactOptional()
+    .describe('What a design gives up with this value. It is shown the first time that such a design passes.'),
   drawbackFrom: word
     .exactOptional()
     .describe('The id of the first round whose debrief may name the drawback, if it would give that round away.'),
@@ -50,7 +52,7 @@ const promise = z.union([...promiseSchema.options, ...stepPromiseSchema.options]
 
 const round = z.strictObject({
   id: word.describe('The name under which progress is saved.'),
-  title: text.max(30),
+  title: text.max(30).describe('Its name in the header.'),
   demand: text.max(156).describe('What is new in this round.'),
   budget: z.number().min(0).describe('The most that a design may cost.'),
   opens: z
@@ -68,10 +70,10 @@ const round = z.strictObject({
 })
 
 export const briefSchema = z.strictObject({
-  title: text.max(30),
+  title: text.max(30).describe('Its name in lists.'),
   about: text.describe('The product, in a few sentences.'),
   aliases: z.array(text).exactOptional().describe('Other names for the problem, by which the search finds it.'),
-  minutes: z.int().min(1),
+  minutes: z.int().min(1).describe('How long it takes.'),
   position: z.int().exactOptional().describe('Briefs are listed by this number (default 0), and then by name.'),
   design: designSchema.describe('The design that the decisions change.'),
   showsLoads: z
@@ -91,9 +93,9 @@ export const briefSchema = z.strictObject({
     .min(1)
     .max(12)
     .exactOptional()
-    .describe('Their changes are applied in this order. Without them, the brief is open.'),
+    .describe('What the learner can change, applied in this order. Without them, the brief is open.'),
   changes: offerSchema.exactOptional().describe('For an open brief: the values and prices of its changes.'),
-  rounds: z.array(round).min(1).max(6),
+  rounds: z.array(round).min(1).max(6).describe('The demands that a design has to meet, one round after the other.'),
 })
 
 type WrittenDecision = DeepReadonly<z.infer<typeof decision>>

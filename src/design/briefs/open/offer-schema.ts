@@ -34,7 +34,8 @@ export const offerSchema = z.strictObject({
       outbox: price(10, 'An outbox, besides its queue.'),
       worker: price(1, 'Each worker that a machine gets on top of those that it starts with.'),
     })
-    .prefault({}),
+    .prefault({})
+    .describe('What each change costs.'),
 })
 
 /** The values and prices of the changes that every step and every part of an open brief offers. */

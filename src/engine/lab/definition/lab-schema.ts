@@ -341,14 +341,14 @@ export const labSchema = z.strictObject({
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),
   goals: z.array(goalSchema).exactOptional().describe('What the learner has to achieve.'),
   puzzle: puzzleSchema.exactOptional().describe('In `puzzle.yaml`: the puzzle that ends the lesson.'),
-  results: z.array(resultSchema).exactOptional().describe('[What a what-if compares](../writing/what-ifs.md#results).'),
+  results: z.array(resultSchema).exactOptional().describe('[What a what-if compares](goals.md#results).'),
   whatIf: z
     .record(z.string(), questionListSchema)
     .exactOptional()
-    .describe('[What-if questions](../writing/what-ifs.md#questions), by the id of their page.'),
+    .describe('[What-if questions](goals.md#questions), by the id of their page.'),
   handsOn: experimentSchema
     .exactOptional()
-    .describe('[What an experiment cannot work out by itself](../writing/what-ifs.md#experiments).'),
+    .describe('[What an experiment cannot work out by itself](goals.md#experiments).'),
   claims: z.array(claimSchema).exactOptional().describe('What the lesson says about runs; the tests check it.'),
 })
 

@@ -17,7 +17,7 @@ export const questionListSchema = z.array(questionSchema).min(1).max(9, 'a page 
 export const questionsOfTaskSchema = z
   .union([questionSchema, questionListSchema], { error: 'write a list of {ask, change, why, truth}' })
   .exactOptional()
-  .describe('[What-if questions](../writing/what-ifs.md#questions) for the page that has this task.')
+  .describe('[What-if questions](goals.md#questions) for the page that has this task.')
 
 const optional = (description: string) => text.exactOptional().describe(description)
 
