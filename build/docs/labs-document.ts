@@ -92,7 +92,7 @@ const memberList = (
   parent = '',
   firstPaths = new Map<string, string>(),
 ): string => {
-  const areLinks = objects.some(one => one.properties?.latencyMs !== undefined)
+  const areLinks = objects.some(one => one.properties?.reorderMs !== undefined)
   const members = objects.flatMap(one => Object.entries(one.properties ?? {}))
   const items = members.map(([name, schema]) => {
     if (typeof schema !== 'object' || schema.deprecated) return ''
