@@ -32,11 +32,12 @@ const fileNamed = (name: string): TextFile => ({
   text: blocks.flatMap(({ file, content }) => (file.endsWith(`cache/${name}`) ? content : [])).join('\n'),
 })
 
-test('the lab of the tutorial can be played, and becomes a lesson in which everything is true', () => {
+test('the lab of the first guide can be played, and becomes a lesson in which everything is true', () => {
   const files = {
     id: 'my-lessons/cache',
     lab: fileNamed('lab.yaml'),
     lesson: fileNamed('lesson.md'),
+    quiz: { file: 'quiz.yaml', text: '' },
   }
   const rules = { reservedKeys: keysThatLabsCannotBind, findPageProblems }
   const { lesson, errors } = checkLesson(files, createLabEvaluator(), rules)
