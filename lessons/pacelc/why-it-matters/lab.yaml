@@ -108,7 +108,7 @@ panels:
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     notes:
-      - - { text: "", when: knob traffic=likes and faulty }
+      - - { text: "", when: knob sums=hidden or knob traffic=likes and faulty }
         - { text: "2 + 2 > 3: write and read meet in Lisbon.", when: knob traffic=likes and knob likes=two-two }
         - { text: "3 + 1 > 3: write and read meet in Chicago.", when: knob traffic=likes and knob likes=all-one }
         - { text: "1 + 3 > 3: write and read meet in Berlin.", when: knob traffic=likes and knob likes=one-all }
@@ -210,6 +210,11 @@ knobs:
       prices: { without: [eu1, us1, eu3, us3, eu4, pia, alice, carol] }
       carts-and-bills: { without: [eu1, us1, eu2, us2, alice, carol] }
       carol: { without: [eu1, us1, eu2, us2, eu3, us3, eu4, pia] }
+  # The first page comes before W + R is explained.
+  sums:
+    values:
+      shown: {}
+      hidden: {}
   # Whoever operates Chicago decides when to give up on a read.
   errors:
     values:
@@ -243,6 +248,8 @@ goals:
     remarks:
       - { when: n3 is down, text: "A dead replica refuses nothing. Chicago has to be up, and unable to answer." }
       - { when: carol.read unknown, text: "Carol got no reply at all. She has to hear from Chicago, and get an error." }
+      - when: carol.read ok and (n1 is down or not n3 reaches n1) and (n2 is down or not n3 reaches n2)
+        text: Chicago is alone now. Let Carol open the page again.
       - {
           when: carol.read ok,
           text: "Chicago needs a reply from either of the other two. So far it has always got one.",
