@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { ShareDialogue } from '../screens/share/share-dialogue.tsx'
-import { QuizBannerScreen } from '../screens/workshop/banner-screen.tsx'
+import { StatusBannerScreen } from '../screens/workshop/banner-screen.tsx'
 import { WelcomeScreen } from '../screens/workshop/welcome-screen.tsx'
 import { ThemeContext } from '../widgets/prose/styled-text.tsx'
 import type { AppMessage } from './app-message.ts'
@@ -20,8 +20,8 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   if (model.sharedRunCode !== null) return <ShareDialogue context={model} state={model.sharedRunCode} />
   const { banner, joinCommand } = model.workshop
   if (joinCommand !== null) return <WelcomeScreen context={model} state={joinCommand} />
-  if (currentScreen(model).kind === 'quiz' && (banner === 'done' || banner === 'help'))
-    return <QuizBannerScreen context={model} state={banner} />
+  if (currentScreen(model).kind !== 'lesson' && (banner === 'done' || banner === 'help'))
+    return <StatusBannerScreen context={model} state={banner} />
   return definitionOf(model).view(send)
 }
 

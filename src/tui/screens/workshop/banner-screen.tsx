@@ -107,6 +107,7 @@ export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonStat
   />
 )
 
-export const QuizBannerScreen = ({ context, state }: ScreenComponentProps<'done' | 'help'>): ReactNode => (
-  <Banner context={context} title="Quiz" {...statusContentOf(state, { key: 'enter', label: 'back to the quiz' })} />
+/** For the screens that have no page to name: a quiz, and a page on which something has been broken. */
+export const StatusBannerScreen = ({ context, state }: ScreenComponentProps<'done' | 'help'>): ReactNode => (
+  <Banner context={context} title="Workshop" {...statusContentOf(state, { key: 'enter', label: 'back' })} />
 )

@@ -137,6 +137,16 @@ describe('in the room', () => {
     expect(trial.press('enter').lesson.page).toBe(0)
   })
 
+  it('# shows its signs on a page on which the pair has broken something', () => {
+    const trial = new Trial(bundledCourse).openPage('fallacies/reliable', 'one-click-three-machines')
+    trial.model = withWorkshopRole(trial.model, 'participant')
+    const attacked = screen(trial.press('k 1').play())
+    expect(trial.screen.kind).toBe('experiment')
+    expect(screen(trial.press('#'))).toContain('I am done.')
+    expect(screen(trial.press('#'))).toContain('I need help.')
+    expect(screen(trial.press('enter'))).toBe(attacked)
+  })
+
   it('the projector shows one view at a time, and its prompt names no move', () => {
     const trial = at(2, 'instructor')
     expect(screen(trial)).not.toContain('what happened')
