@@ -52,7 +52,7 @@ const howToInstall = ({ handedOutFiles }: WorkshopContext, { paragraph, code }: 
 ]
 
 const HOW_TO_PAIR =
-  'You work in pairs at one keyboard. The list below says who has it: whoever sits on the left, or on the right. Say what you expect before you press a key. Your partner advises, and keeps their hands off.'
+  'You work in pairs at one keyboard. The list below says who has it: whoever sits on the left, or on the right. Whoever "is the machine" takes its decisions by hand. Say what you expect before you press a key. Your partner advises, and keeps their hands off.'
 
 const API_EXAMPLES = `  // TypeScript
   machine.on('ask', async (body, sender) => {
@@ -230,7 +230,7 @@ export const renderHandout = (workshop: WorkshopContext, format: SheetFormat): r
     ),
     ...(launchCommand === null ? howToInstall(workshop, format) : []),
     paragraph(HOW_TO_PAIR),
-    format.keys(KEY_TABLE),
+    format.keys(KEY_TABLE.filter(([key]) => key !== 'V' || howToVote(plan).length > 0)),
     ...howToVote(plan).map(paragraph),
     paragraph(
       `If you are late or lost, press @ and type where the group is: ${example.destination} and enter takes you to ${example.meaning}. If you have quit, paste the line again. Your place and your votes are saved.`,

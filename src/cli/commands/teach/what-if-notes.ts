@@ -31,8 +31,9 @@ export const whatIfNotes = (lesson: Lesson, lab: Lab, page: Page, limit: number)
   const questions = whatIfsOfPage(unopenedPageAt(lesson, lab, index)).slice(0, limit)
   if (questions.length === 0) return []
   const before = runToCompletion(replayBaseline(expectedBaselineOf(expectedPageAt(lesson, lab, index))))
+  const ask = page.task.kind === 'goal' ? 'With the goal solved on the projector, ask' : 'Ask'
   return questions.map((question, position) => [
     'Then',
-    `Ask "${question.ask}", and press ${position === 0 ? '& and 1' : 'enter'}. ${describeAnswer(before, question)}`,
+    `${position === 0 ? ask : 'Ask'} "${question.ask}", and press ${position === 0 ? '& and 1' : 'enter'}. ${describeAnswer(before, question)}`,
   ])
 }
