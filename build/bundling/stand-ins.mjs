@@ -4,11 +4,11 @@ import { fileURLToPath } from 'node:url'
 
 /** The packages whose inner workings a stand-in relies on. */
 export const PINNED_VERSIONS = {
-  // withoutDevtools edits two of its files.
+  // ink-output replaces one of its files, and withoutDevtools edits two.
   ink: '6.8.0',
   // It needs only `writeFileSync` of atomically.
   conf: '15.1.0',
-  // They need no more of a segmenter than lazy-segmenter has.
+  // They need only `segment` of lazy-segmenter.
   'slice-ansi': '8.0.0',
   '@alcalzone/ansi-tokenize': '0.2.5',
   // src/tui/terminal/width.ts has to give the same widths.
@@ -19,6 +19,7 @@ export const PINNED_VERSIONS = {
 
 const pathOf = file => fileURLToPath(new URL(file, import.meta.url))
 const standIn = name => ({ path: pathOf(`stand-ins/${name}.mjs`) })
+const isInk = importer => /node_modules.ink.build.[^/\\]+$/.test(importer)
 
 const checkVersion = (name, file) => {
   const [folder] = new RegExp(`^.*node_modules/${name}/`).exec(file.replaceAll('\\', '/'))
@@ -38,6 +39,7 @@ export const standIns = {
   setup({ initialOptions, onResolve, onLoad }) {
     initialOptions.inject = [standIn('lazy-segmenter').path]
     onResolve({ filter: /^atomically$/ }, () => standIn('atomically'))
+    onResolve({ filter: /^\.\/output\.js$/ }, ({ importer }) => (isInk(importer) ? standIn('ink-output') : undefined))
     onResolve({ filter: /^yoga-layout$/ }, () => standIn('yoga'))
     onResolve({ filter: /^string-width$/ }, ({ importer }) => {
       const lazy = standIn('lazy-string-width')

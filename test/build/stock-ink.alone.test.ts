@@ -7,6 +7,7 @@ import type { Plugin } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { bundle } from '../../build/bundling/bundle.mjs'
 import { standIns } from '../../build/bundling/stand-ins.mjs'
+import { painted } from '../support/painted.ts'
 import { sweepsAreWhole } from '../support/sample.ts'
 
 type RenderSeed = (seed: number) => string
@@ -48,11 +49,17 @@ describe.runIf(sweepsAreWhole)('Ink with the stand-ins', () => {
     ours = await build('ours', [standIns])
   })
 
-  it('shows what stock Ink shows, on 250 random trees', () => {
+  /** Escape sequences may differ where a terminal shows the same. */
+  const shown = (frame: string): Promise<string> =>
+    painted(frame.replaceAll('\n', '\r\n'), 100, frame.split('\n').length)
+
+  it('shows what stock Ink shows, on 250 random trees', async () => {
     const trees = Array.from({ length: 250 }, (_, seed) => seed)
     const frames = trees.map(seed => stock(seed))
     expect(new Set(frames).size).toBeGreaterThan(220)
     expect(frames.filter(frame => frame.includes('\x1b[')).length).toBeGreaterThan(150)
-    expect(trees.filter(seed => ours(seed) !== frames[seed])).toEqual([])
+    const different: number[] = []
+    for (const seed of trees) if ((await shown(ours(seed))) !== (await shown(frames[seed] ?? ''))) different.push(seed)
+    expect(different).toEqual([])
   })
 })
