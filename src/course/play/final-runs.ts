@@ -2,7 +2,7 @@ import { mapInSlices, type Sliced } from '../../engine/kernel/sliced.ts'
 import type { Lab } from '../../engine/lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../engine/lab/definition/lab-spec.ts'
 import { puzzleTimeLimitUs } from '../../engine/lab/tasks/puzzle.ts'
-import { trialsOfSolution } from '../../engine/lab/tasks/trial.ts'
+import { choicesIn, startTrialInSlices, trialsAfterChoicesInSlices } from '../../engine/lab/tasks/trial.ts'
 import { workloadEndUsOf } from '../../engine/player/forecast.ts'
 import {
   createStageRunInSlices,
@@ -42,10 +42,12 @@ export function* finalRunsOf({ task, lab, run }: RunForTask): Sliced<readonly St
   switch (task.kind) {
     case 'goal':
       return yield* mapInSlices(task.goals, goal => withGoalSolved(run, lab, goal))
-    case 'routine':
-      return trialsOfSolution(lab, task.goal).flatMap(({ results }) =>
+    case 'routine': {
+      const start = yield* startTrialInSlices(lab, task.goal)
+      return (yield* trialsAfterChoicesInSlices(start, choicesIn(task.goal.solution))).flatMap(({ results }) =>
         results.map(({ session }) => stageRunWithSession({ ...run, story: [] }, session)),
       )
+    }
     case 'predict': {
       const inputs = task.prediction.run
       return [yield* advanceRunTo(yield* createStageRunInSlices(lab, inputs), inputs.untilUs)]

@@ -3,7 +3,7 @@ import { mapInSlices, type Sliced } from '../../engine/kernel/sliced.ts'
 import type { Lab } from '../../engine/lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../engine/lab/definition/lab-spec.ts'
 import type { Goal } from '../../engine/lab/definition/tasks.ts'
-import { startTrial } from '../../engine/lab/tasks/trial.ts'
+import { startTrialInSlices } from '../../engine/lab/tasks/trial.ts'
 import { controlsOf, type PageControls } from '../../engine/player/controls.ts'
 import { goalsOf } from '../../engine/player/direction.ts'
 import { showResult } from '../../engine/player/playback.ts'
@@ -77,7 +77,7 @@ function* openTask(unopened: OpenedPage, before: StageRun | null): Sliced<{ task
     case 'goal':
       return { task, run: yield* startOrContinueRun(unopened, task.goals, before) }
     case 'routine': {
-      const trial = startTrial(lab, task.goal)
+      const trial = yield* startTrialInSlices(lab, task.goal)
       return { task: { ...task, trial }, run: runOfTrial(trial, page) }
     }
     case 'predict': {

@@ -76,11 +76,12 @@ function* withOtherCases(trial: Trial): Sliced<Trial> {
   return { ...trial, results, caseIndex: found ?? cases.length - 1 }
 }
 
-export const startTrial = memoizeLast((lab: Lab, goal: MachineGoal): Trial => {
-  const start = { lab, goal, routine: [] }
-  const results = [tryCase(start, goal.machine.cases[0]!)]
-  return runToCompletion(withOtherCases({ ...start, results, caseIndex: 0, previous: null }))
-})
+export function* startTrialInSlices(lab: Lab, goal: MachineGoal): Sliced<Trial> {
+  const first = yield* playOn(goal, LabSession.create(lab, runOfCase(goal.machine.cases[0]!, [])))
+  return yield* withOtherCases({ lab, goal, routine: [], results: [first], caseIndex: 0, previous: null })
+}
+
+export const startTrial = memoizeLast((lab: Lab, goal: MachineGoal) => runToCompletion(startTrialInSlices(lab, goal)))
 
 /** `choice` must be one of the open situation's. */
 export function* trialAfterChoiceInSlices(trial: Trial, choice: string): Sliced<Trial> {
@@ -123,16 +124,20 @@ const nextTrialsOf = memoizeWeakly((_: Trial) => new Map<string, Trial>())
  * Makes the choices in order, and starts again after each verdict, as the solution of a dilemma needs. The last trial
  * is still open if the choices run out, or if one of them is not offered.
  */
-export const trialsAfterChoices = (trial: Trial, choices: readonly string[]): readonly Trial[] => {
+export function* trialsAfterChoicesInSlices(trial: Trial, choices: readonly string[]): Sliced<readonly Trial[]> {
   const [choice, ...rest] = choices
   const situation = openSituationOf(trial)
   if (choice === undefined) return [trial]
-  if (situation === null) return [trial, ...(trial.previous ? trialsAfterChoices(firstTrialOf(trial), choices) : [])]
+  if (situation === null)
+    return [trial, ...(trial.previous ? yield* trialsAfterChoicesInSlices(firstTrialOf(trial), choices) : [])]
   if (!situation.choices.includes(choice)) return [trial]
-  const next = nextTrialsOf(trial).get(choice) ?? trialAfterChoice(trial, choice)
+  const next = nextTrialsOf(trial).get(choice) ?? (yield* trialAfterChoiceInSlices(trial, choice))
   nextTrialsOf(trial).set(choice, next)
-  return trialsAfterChoices(next, rest)
+  return yield* trialsAfterChoicesInSlices(next, rest)
 }
+
+export const trialsAfterChoices = (trial: Trial, choices: readonly string[]): readonly Trial[] =>
+  runToCompletion(trialsAfterChoicesInSlices(trial, choices))
 
 /** Whether these finished trials reach the goal: one passes every case, or in a dilemma each step is kept by one. */
 export const reachGoal = (goal: MachineGoal, trials: readonly Trial[]): boolean =>
