@@ -1,31 +1,14 @@
-import { isNarrowCodeUnit } from '../../../src/tui/terminal/width.ts'
-
-const ESCAPE = 0x1b
-
-/** Null if the text has a character that may form a cluster with its neighbours. */
-const plainSegmentsOf = text => {
-  const segments = []
-  for (let index = 0; index < text.length; index++) {
-    const unit = text.charCodeAt(index)
-    if (unit !== ESCAPE && !isNarrowCodeUnit(unit)) return null
-    segments.push({ segment: text[index], index })
-  }
-  return Object.assign(segments, { containing: index => segments[index] })
-}
-
-/** Two of Ink's packages segment every text of a frame. A segmenter is slow to create and to use, and few texts need it. */
+/** Two of Ink's packages create a segmenter as they load, which is slow, although most frames need none. */
 class LazySegmenter {
-  #options
+  #args
   #segmenter
 
-  constructor(_locale, options) {
-    this.#options = options
+  constructor(...args) {
+    this.#args = args
   }
 
   segment(text) {
-    const plain = plainSegmentsOf(text)
-    if (plain) return plain
-    this.#segmenter ??= new globalThis.Intl.Segmenter(undefined, this.#options)
+    this.#segmenter ??= new globalThis.Intl.Segmenter(...this.#args)
     return this.#segmenter.segment(text)
   }
 }
