@@ -4,8 +4,8 @@ import { skipWithout } from '../support/platform.ts'
 import { playScript, svgRowsOf } from './picture.ts'
 import { PICTURE_SCRIPTS } from './picture-scripts.ts'
 
-it('the README and the page on what-ifs show the pictures that have a script, the experiment first', () => {
-  const shown = ['README.md', 'docs/learning/what-if.md']
+it('the README and the guide to lessons show the pictures that have a script, the experiment first', () => {
+  const shown = ['README.md', 'docs/learning/lessons.md']
     .flatMap(file => readFileSync(file, 'utf8').match(/[\w-]+\.svg/g))
     .map(name => `docs/${name}`)
   expect(shown[0]).toBe('docs/experiment.svg')
