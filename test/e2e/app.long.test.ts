@@ -46,7 +46,7 @@ describe('the tutor', () => {
   it.runIf(sweepsAreWhole)('makes many runs in the sandbox, takes keys meanwhile, and leaves at once', async () => {
     const terminal = launch({ args: [...TRIAL, 'lab', 'raft'] })
     await terminal.runUntil('Five that agree')
-    terminal.send('pw%')
+    terminal.send('p1w%')
     await terminal.runUntil('a live machine does not serve')
     terminal.send('%')
     await terminal.runUntil('your move')
