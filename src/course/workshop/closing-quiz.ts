@@ -5,8 +5,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { type QuizTopic, quizTopicOfRoute, remainingTopicQuestions } from '../quiz/quiz-topic.ts'
 
 /**
- * One question on each fallacy: the one that its lesson names, or else its stand-in case. Empty unless every fallacy has
- * its lesson, because a workshop that lacks one meets the fallacies in cases instead.
+ * One question on each fallacy: the one that its lesson names, or else its stand-in case. Empty unless every fallacy
+ * has its lesson, because a workshop that lacks one meets the fallacies in cases instead.
  */
 export const closingQuestionsOf = (course: Course, lessons: readonly Lesson[]): readonly StandInCase[] => {
   const questions = (course.index.standInCases ?? []).map(standIn => {
