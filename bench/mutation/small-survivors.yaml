@@ -1,6 +1,6 @@
 # The mutants that `npm run bench mutation small` does not kill, by file, label and reason. They are model-labelled.
 # - harmless: the mutant is still a right solution, so the judge must pass it.
-# - missed: it is a real bug, and docs/learning/exercises.md names it.
+# - missed: it is a real bug, and docs/reference/exercises.md names it.
 
 pay-once/solution.ts:
   harmless:

@@ -1,7 +1,7 @@
 # cspell:ignore progr
 # The mutants that `npm run bench mutation` does not kill, by Raft, label and reason. The labels are model-labelled.
 # - harmless: the mutant is still a right solution, so the judge must pass it.
-# - missed: it is a real bug, and docs/learning/raft.md names it.
+# - missed: it is a real bug, and docs/reference/exercises.md names it.
 
 ours-fast.ts:
   harmless:

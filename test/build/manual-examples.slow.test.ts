@@ -127,12 +127,12 @@ test('the main documents have examples', () => {
 })
 
 /** The examples of these take longest. */
-const LEFT_TO_ALL = /workshop|writing\/(first-lesson|goals|exercises)|python/
+const LEFT_TO_ALL = /workshop|writing\/(first-lesson|goals|exercises)/
 
 test.each(documents.filter(({ name }) => sweepsAreWhole || !LEFT_TO_ALL.test(name)))(
   'the examples of $name end with the exit codes that it states',
   async ({ name, examples }) => {
-    if (name === 'docs/learning/python.md') skipWithout('Python')
+    if (name === 'docs/learning/exercises.md') skipWithout('Python')
     await follow(examples, enterFolder())
   },
 )
