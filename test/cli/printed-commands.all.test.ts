@@ -129,8 +129,10 @@ const mainPagesOf = ({ lessons }) => lessons.flatMap(({ id }) => mainPath(bundle
 it.each(bundledCourse.index.tracks.filter(track => mainPagesOf(track).flatMap(codeOf).length > 0))(
   "the notes and the handout for $id keep the lines of code in the track's own plan",
   async track => {
-    const { out, err } = await netsplit(['teach', track.id, '--minutes', '600', '--no-exercises', '--full'])
+    // A plan keeps a tenth of its time spare, so the longest track fits into 600 minutes only without breaks.
+    const { out, err } = await netsplit(['teach', track.id, '--minutes=600', '--no-exercises', '--no-break', '--full'])
     expect(err).toBe('')
+    expect(out).not.toContain('(shortened')
     const [notes, handout] = out.split(/^Handout: /m)
     const pages = mainPagesOf(track)
     for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)
