@@ -116,6 +116,7 @@ panels:
   edge:
     kind: path
     title: calls from outside and inside
+    headings: { services: inside }
     boxes:
       - { name: outside, node: laptop, lines: [{ text: you, when: knob place=outside, tint: magenta }] }
       - { name: firewall, lines: [drops, calls] }
@@ -315,24 +316,24 @@ knobs:
     restarts: true
     values:
       all: { label: all }
-      read: { label: read, set: { orders.policy: ["program:read", "program:get"] } }
       none: { label: none, set: { orders.policy: [] } }
+      read: { label: read, set: { orders.policy: ["program:read", "program:get"] } }
   payroll-rights:
     key: m
     label: payroll
     restarts: true
     values:
       all: { label: all }
-      read: { label: read, set: { payroll.policy: ["program:read", "program:get"] } }
       none: { label: none, set: { payroll.policy: [] } }
+      read: { label: read, set: { payroll.policy: ["program:read", "program:get"] } }
   refunds-rights:
     key: n
     label: refunds
     restarts: true
     values:
       all: { label: all }
-      read: { label: read, set: { refunds.policy: ["program:read", "program:get"] } }
       none: { label: none, set: { refunds.policy: [] } }
+      read: { label: read, set: { refunds.policy: ["program:read", "program:get"] } }
   token:
     label: access token
     values:
@@ -405,7 +406,9 @@ goals:
         when: not you ok and not program.write ok
         because:
           - { when: you ok, text: "A stranger had joined the office Wi-Fi, which is inside too." }
-          - text: The intruder used the website's own certificate. But the website never pays.
+          - when: ever (refunds shows signer=program)
+            text: The intruder used the website's own certificate. But the website never pays.
+          - text: You pay without checking who asks, so an intruder's call looks just like the support desk's.
     tips:
       - Does "inside" tell you who is calling? Does a valid certificate tell you what they may do?
       - Check who is calling, and compare the call with that caller's job.
@@ -453,7 +456,7 @@ goals:
         do: a@200
         because: The website never needs payroll, and reading is enough to steal the salaries.
   - id: for-whom
-    say: Protect Alice's orders
+    say: Accept only Alice's token
     why: A token must be genuine, and it must be that customer's.
     you: orders
     knobs: { place: shopping, certificates: "yes", token: "yes" }
@@ -473,10 +476,10 @@ goals:
       - { say: the intruder forges a token, knobs: { cheat: forge }, untilMs: 1200 }
       - { say: the intruder uses Bob's token, knobs: { cheat: borrow }, do: append(bob login)@0, untilMs: 1200 }
     steps:
-      - say: Alice gets them
+      - say: hers is accepted
         when: not (alice ok and program.get fail)
         because: That token was Alice's own, and now she cannot see her orders.
-      - say: the intruder does not
+      - say: the others are refused
         when: knob cheat=none or not program.get ok
         because:
           - { when: knob cheat=forge, text: "The token named Alice, but the intruder had written it himself." }

@@ -93,6 +93,8 @@ puzzle:
       because: The login service's clock was behind, so it wrote an expiry that had already passed.
     - when: web.get fail
       because: The expiry was signed when Alice logged in, and orders checks it by a true clock.
+    - when: measure clock of login <= -7200000 and not alice invoked
+      because: The further back login's clock is, the sooner a token expires.
   tips:
     - Whose clock writes the expiry into the token, and whose clock reads it?
     - The login service adds 5 minutes to its own time when Alice logs in.
