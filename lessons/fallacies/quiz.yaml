@@ -418,6 +418,35 @@ items:
         why: That helps with a slow server. Nobody is left at these addresses to answer.
       - say: A random order for trying the addresses
         why: That spreads the load, but all three addresses are dead in any order.
+  - id: valid-certificate
+    page: secure/check-who-answers
+    difficulty: easy
+    assumed: The app assumed that whoever has a real certificate is the shop.
+    kind: single
+    stem: An app encrypts its connection to a shop, and makes sure that a trusted issuer signed the server's certificate. Yet on a hotel's Wi-Fi, a stranger poses as the shop, and reads everything. What would have stopped him?
+    options:
+      - say: Checking the name on the certificate
+        right: true
+        why: Anybody can get a real certificate for a site of his own. Only its name shows that it is not the shop's.
+      - say: Encrypting with a much longer key
+        why: He did not break the encryption. The app encrypted everything for him.
+      - say: Checking that the certificate has not expired
+        why: His own certificate can be brand new.
+      - say: Sending a password before anything else
+        why: The app would send it to whoever answers, so he would read that too.
+  - id: partner-not-ready
+    page: administrator/three-steps
+    assumed: The plan assumed that one schedule can control two companies.
+    kind: single
+    stem: You and a bank check each other's certificates, and are moving to a new issuer. You both trust the old and the new, and you show your new certificate. The plan says to drop the old issuer today, but the bank still shows its old certificate. What keeps the calls working?
+    options:
+      - say: Trust both until the bank shows the new
+        right: true
+        why: Each side then trusts what the other shows. Take a step when your neighbour is ready for it, whatever the date.
+      - say: Drop the old issuer today, as agreed
+        why: You would refuse the bank's certificate, so every call would fail until the bank caught up.
+      - say: Drop it, but show your old certificate again
+        why: What you show decides whether the bank accepts you. You would still refuse the bank.
   - id: monthly-traffic
     page: transport-cost/send-less
     difficulty: easy

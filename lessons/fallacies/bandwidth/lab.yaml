@@ -278,7 +278,7 @@ goals:
       - say: West stays the leader
         when: not ever (n2 is leader or n3 is leader)
         because: You queued so much that the heartbeats were held up for 0.3 s or more.
-      - say: all is sent in 2 s
+      - say: it takes at most 2 s
         when: backup.put ok and measure latency of backup max <= 2000
         because:
           - { when: measure bytes of backup = 0, text: "You had sent nothing, so no reply could come." }

@@ -149,6 +149,7 @@ puzzle:
     - { do: w@0 s@1000, because: The bank recorded that nonce when it paid. }
     - { do: x@0 w@0 w@1000 s@2000, because: "You replayed her second try, whose nonce is used up." }
     - { do: x@0 w@0 w@1000 w@2000, because: Alice has seen two payments succeed. }
+    - { do: x@0 w@0 s@1000 x@2000 w@2000 s@3000, because: "The bank has paid twice, but Alice has seen only errors." }
 
 claims:
   - id: third-try-is-used-up
