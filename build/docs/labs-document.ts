@@ -6,6 +6,7 @@ import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/questions/quiz-question.ts'
+import { routeSchema } from '../../src/course/route/route-file.ts'
 import { briefSchema } from '../../src/design/briefs/brief-schema.ts'
 import { allDetectors } from '../../src/engine/check/findings/detectors.ts'
 import { groupBy } from '../../src/engine/kernel/group-by.ts'
@@ -80,10 +81,10 @@ const valuesOf = ({ const: only, enum: several, items }: Schema): readonly strin
   return (several ?? (only === undefined ? [] : [only])).map(String)
 }
 
-const isLiveLabel = ({ properties = {} }: Schema): boolean => Object.keys(properties).join() === 'text,when,latest,tint'
+const isLiveLabel = ({ properties = {} }: Schema): boolean => 'latest' in properties && 'tint' in properties
 
-/** The paths of a lab's and a brief's fields whose own fields are on another page. */
-const LISTED_ELSEWHERE = ['panels', 'design', 'rounds.days', 'rounds.promises']
+/** The paths of the fields whose own fields are described by hand, or on another page. */
+const LISTED_ELSEWHERE = ['panels', 'design', 'rounds.days', 'rounds.promises', 'stops.practice']
 
 /** Links have a table of their own. `firstPaths` maps each set of fields to the member that lists it in full. */
 const memberList = (
@@ -100,10 +101,12 @@ const memberList = (
     const isNeeded = objects.every(one => one.required?.includes(name))
     const values = valuesOf(schema)
     const choice = values.length === 0 ? '' : ` Write ${either(values)}.`
+    const isUnsaidLabel = objectsIn(schema).some(isLiveLabel) && !/live label/i.test(schema.description ?? '')
+    const form = isUnsaidLabel ? ' It is [a live label](#live-labels).' : choice
     // Live labels have a section of their own. Only their own kind of panel lists gauges in full.
     const isListedElsewhere = LISTED_ELSEWHERE.includes(`${parent}${name}`) || (name === 'gauges' && !isNeeded)
     const parts = isListedElsewhere ? [] : objectsIn(schema).filter(one => !isLiveLabel(one))
-    const line = `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${choice}`
+    const line = `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${form}`
     const [path, fields] = [`${parent}${name}`, JSON.stringify(parts.map(one => [one.properties, one.required]))]
     const firstPath = firstPaths.get(fields) ?? path
     if (firstPath !== path) return `${line} It takes the same fields as ${code(firstPath)}.`
@@ -161,6 +164,9 @@ const questionList = (schema: z.ZodType): string => {
     }),
   ].join('\n')
 }
+
+const liveLabelsIn = ({ properties = {} }: Schema): readonly Schema[] =>
+  Object.values(properties).flatMap(one => (typeof one === 'object' ? objectsIn(one).filter(isLiveLabel) : []))
 
 const panelSection = ({ properties: { kind, ...properties } = {}, ...panel }: Schema): string => {
   const { const: name, description } = kind as Schema
@@ -229,8 +235,10 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
   members: labFieldSections,
   'front matter': () => memberList(objectsOf(frontMatterSchema)),
   'panel kinds': () => objectsOf(panelSchema).map(panelSection).join('\n\n'),
+  'live label': () => memberList(objectsOf(panelSchema).flatMap(liveLabelsIn).slice(0, 1)),
   questions: () => questionList(quizQuestionSchema),
   'case questions': () => questionList(caseSchema.shape.question),
+  route: () => memberList(objectsOf(routeSchema)),
   exercise: () => memberList(objectsOf(exerciseSchema)),
   brief: () => memberList(objectsOf(briefSchema)),
   'taken keys': () =>
