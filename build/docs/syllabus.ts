@@ -22,7 +22,7 @@ export const syllabus = (course: CourseIndex, concepts: readonly IndexEntry[]): 
     '# Syllabus',
     '<!-- "npm run docs" generates this page from the lessons. -->',
     `The course has ${formatCount(all.length, 'lesson')}, which take about ${formatCount(Math.round(minutesOf(all) / 30) / 2, 'hour')} of self-study. Each answers one question. \`netsplit learn ID\` opens a lesson, and \`netsplit notes ID --full\` prints it. Begin with the first, because it also shows how the lab works.`,
-    'The minutes leave out the pages that go deeper, and the [exercises](../learning/exercises.md), [designs](../learning/briefs.md) and [incidents](../learning/incidents.md). [A group takes longer](../teaching/workshop.md). The [index of concepts](#index-of-concepts) says which page teaches what.',
+    'The minutes leave out the pages that go deeper, and the [exercises](../learning/exercises.md), [designs](../learning/practice.md) and [incidents](../learning/practice.md#be-on-call). [A group takes longer](../teaching/workshop.md). The [index of concepts](#index-of-concepts) says which page teaches what.',
     ...course.tracks.flatMap(({ title, about, lessons }) => [
       `## ${title}`,
       `${about} It takes ${formatCount(minutesOf(lessons), 'minute')}.`,
