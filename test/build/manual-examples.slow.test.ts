@@ -115,7 +115,7 @@ test('the main documents have examples', () => {
     expect.arrayContaining([
       'README.md',
       'docs/reference/commands.md',
-      'docs/learning/designs.md',
+      'docs/learning/own-system.md',
       'docs/learning/exercises.md',
       'docs/writing/first-lesson.md',
       'docs/teaching/workshop.md',

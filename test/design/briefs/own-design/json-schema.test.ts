@@ -12,7 +12,7 @@ const examples = readdirSync('lessons/designs').map(name => readFileSync(`lesson
 const inText = (file: string) => readFileSync(file, 'utf8').match(/(?<=^|`)title: [^`]*/gm)
 const shipped = [
   ...examples,
-  ...['docs/learning/designs.md', 'docs/reference/design-files.md', 'src/cli/commands/design/create-design.ts'].flatMap(
+  ...['docs/learning/own-system.md', 'docs/reference/design-files.md', 'src/cli/commands/design/create-design.ts'].flatMap(
     inText,
   ),
 ]
