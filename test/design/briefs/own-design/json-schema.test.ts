@@ -12,9 +12,11 @@ const examples = readdirSync('lessons/designs').map(name => readFileSync(`lesson
 const inText = (file: string) => readFileSync(file, 'utf8').match(/(?<=^|`)title: [^`]*/gm)
 const shipped = [
   ...examples,
-  ...['docs/learning/own-system.md', 'docs/reference/design-files.md', 'src/cli/commands/design/create-design.ts'].flatMap(
-    inText,
-  ),
+  ...[
+    'docs/learning/own-system.md',
+    'docs/reference/design-files.md',
+    'src/cli/commands/design/create-design.ts',
+  ].flatMap(inText),
 ]
 
 it('an editor finds no fault with any design that is shipped', () => {
