@@ -34,7 +34,8 @@ test('the page, the plan and the notes agree on the commands, on installing and 
     await teach('fallacies', 'notes'),
     await teach('fallacies', 'handout'),
   ]
-  const [, spare] = /(\d+) min +Spare time/.exec(plan)
+  // A plan without spare time has no row for it.
+  const spare = /(\d+) min +Spare time/.exec(plan)?.[1] ?? 0
   for (const text of [GUIDE, plan, notes].map(wrapped => wrapped.replace(/\s+/g, ' '))) {
     expect(text.match(/\w+ \w+ to spare/g)).toEqual([`${formatCount(Number(spare), 'minute')} to spare`])
     expect(text).toContain('netsplit learn fallacies --minutes 90 --projector')
@@ -54,7 +55,8 @@ test('the page and the notes explain tab, the arrows and how to go through the h
 test('the notes have the questions of the quiz, their working, and what the author tells the leader', async () => {
   const notes = (await teach('fallacies', 'notes')).replace(/\s+/g, ' ')
   expect(notes.match(/@ q\d [^@]+\? \(Fallacy \d\)/g)).toHaveLength(8)
-  expect(notes).toMatch(/@ q4 [^@]+at 20 h[^@]+from 25 h[^@]+at 40 h[^@]+until 45 h/)
+  expect(notes).toMatch(/@ q4 [^@]+RIGHT Trust both until the bank shows the new\. Why: Each side/)
+  expect(notes).toMatch(/@ q8 [^@]+18 calls\. Why: [^@]+3 × 3 × 2/)
   expect((await teach('fallacies:1cq.3cq', 'notes')).replace(/\s+/g, ' ')).toMatch(
     /Page 1\.3.*\$30 instead of \$810.*Page 2\.1/,
   )
