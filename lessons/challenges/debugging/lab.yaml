@@ -141,7 +141,7 @@ goals:
       - { say: East and West give up, when: east unknown and west unknown }
     remarks:
       - { when: measure applied = 0, text: "DB has saved nothing. One write has to get through." }
-      - { when: measure applied >= 2, text: "DB has saved both sales. One write must not reach it." }
+      - { when: measure applied >= 2, text: "Both writes reached DB. One of them must not." }
       - { when: east ok or west ok, text: "One server got its OK, so it had no reason to give up." }
     tips:
       - How can a server give up on a sale that DB has saved?
@@ -152,7 +152,7 @@ goals:
       drop(reply like committed to west)@when(sent reply like committed to west)
     wrong:
       - do: a@200 b@270 drop(reply like committed to west)@when(sent reply like committed to west)
-        because: DB has saved both sales. One write must not reach it.
+        because: Both writes reached DB. One of them must not.
   - id: overlap
     say: Lose a sale
     why: Each trace looks healthy, so you have to compare them.

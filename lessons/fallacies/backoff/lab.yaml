@@ -157,15 +157,19 @@ goals:
     why: A lower cap brings the phones back sooner, but sends more requests to a dead API.
     steps:
       - say: at most 250 requests
-        when: phones invoked and measure messages of phones <= 250
-        now: "{messages of phones}"
+        when: measure ok of phones >= 32 and measure messages of phones <= 250
+        now:
+          - { text: "{messages of phones}", when: measure ok of phones >= 32 }
+          - text: "{messages of phones} so far"
         column: requests
         because:
           - { when: knob jitter=off, text: "Without jitter, the phones return in waves, and most are dropped." }
           - text: With such short waits, the phones keep hitting the dead API.
       - say: all done in 4.5 s
         when: measure ok of phones >= 32 and measure latency max <= 4500
-        now: "{latency max} ms"
+        now:
+          - { text: "{latency max} ms", when: measure ok of phones >= 32 }
+          - text: not yet
         column: slowest
         because:
           - { when: knob jitter=off, text: "Without jitter, the API serves four from each wave, and then stands idle." }

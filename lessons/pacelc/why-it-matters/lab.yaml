@@ -113,6 +113,9 @@ panels:
         - { text: "3 + 1 > 3: write and read meet in Chicago.", when: knob traffic=likes and knob likes=all-one }
         - { text: "1 + 3 > 3: write and read meet in Berlin.", when: knob traffic=likes and knob likes=one-all }
         - { text: "1 + 1 < 3, so a read can miss a write.", when: knob traffic=likes }
+      - - text: The newest like is not confirmed yet.
+          when: knob traffic=likes and knob likes=all-one and not knob sums=hidden and not faulty
+          latest: eu1.write open
         - {
             text: "Carts: 1 + 1 < 3, so a read can miss an item.",
             when: knob traffic=carts-and-bills and knob carts=one-one,
