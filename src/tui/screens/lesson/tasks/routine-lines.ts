@@ -106,9 +106,7 @@ const CASE_RESULTS = { passed: true, failed: false, asks: undefined } as const
 
 /** Without it, the cases would read as marks on the choices, whose place they take. */
 export const headingOfControls = ({ task: { trial } }: RoutineState): string | null =>
-  trial && !openSituationOf(trial) && casesToWatchOf(trial).length > 0
-    ? 'your choices in each case (↑↓):'
-    : null
+  trial && !openSituationOf(trial) && casesToWatchOf(trial).length > 0 ? 'your choices in each case (↑↓):' : null
 
 /** The choices while the learner operates the machine, and after the verdict the cases. */
 export const numberedControls = (
