@@ -82,8 +82,10 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
         one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.afterLessonId),
       )
       expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spareMinutes - reserveMinutesOf(minutes))
+      // The longest step by which a shortened lesson can grow is an incident of the game day, with 11 minutes.
+      const longestStep = schedule.some(({ lesson }) => lesson?.id === 'onward/game-day') ? 11 : 10
       if (schedule.some(({ lesson }) => isShortened(lesson)))
-        expect(spareMinutes - reserveMinutesOf(minutes), `${minutes} minutes`).toBeLessThan(10)
+        expect(spareMinutes - reserveMinutesOf(minutes), `${minutes} minutes`).toBeLessThan(longestStep)
     }
   })
 
