@@ -3,14 +3,28 @@ import type { Course } from '../../src/course/catalogue/course-content.ts'
 import { loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 import { createLabEvaluator } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { parseYamlFile } from '../../src/files/yaml-file.ts'
+import { AUTHOR_PARTS } from './author-parts.ts'
+import { COMMAND_PARTS } from './command-parts.ts'
 import { conceptIndex } from './concept-index.ts'
-import { labsDocument } from './labs-document.ts'
+import { DESIGN_PARTS } from './design-parts.ts'
 import { syllabus } from './syllabus.ts'
 
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
 const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
+const PARTS = { ...AUTHOR_PARTS, ...COMMAND_PARTS, ...DESIGN_PARTS }
+
+/** A document that is written by hand, with each part that comes from the source as the source has it now. */
+const withFreshParts = (written: string): string =>
+  written.replace(/<!-- ([a-z ]+) -->(\s*).*?<!-- end -->/gs, (_, name: string, space: string) => {
+    const part = PARTS[name]
+    if (part === undefined) throw new Error(`a document asks for "${name}"; there are ${Object.keys(PARTS).join(', ')}`)
+    return `<!-- ${name} -->${space}${part(written)}${space}<!-- end -->`
+  })
+
 const PARTLY_GENERATED = [
+  'reference/commands',
+  'reference/design-files',
   ...['labs', 'conditions', 'lessons', 'quizzes', 'panels', 'protocols'].map(name => `reference/${name}`),
   'reference/practice-files',
   'writing/first-lesson',
@@ -19,7 +33,10 @@ const PARTLY_GENERATED = [
 /** The documents that are made from the source. A test says when one of them is out of date. */
 export const documents: { readonly [file: string]: (course?: Course) => string } = {
   ...Object.fromEntries(
-    PARTLY_GENERATED.map(name => `docs/${name}.md`).map(file => [file, () => labsDocument(readFileSync(file, 'utf8'))]),
+    PARTLY_GENERATED.map(name => `docs/${name}.md`).map(file => [
+      file,
+      () => withFreshParts(readFileSync(file, 'utf8')),
+    ]),
   ),
   'docs/reference/syllabus.md': (course = loadCourseFolder('lessons', unproved)) => {
     const concepts = parseYamlFile('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))

@@ -3,19 +3,17 @@ import { headingOf } from '../../src/course/lesson/heading.ts'
 import { formatCount } from '../../src/engine/kernel/plural.ts'
 import { sum } from '../../src/engine/kernel/sum.ts'
 import type { IndexEntry } from './concept-index.ts'
+import { table } from './markdown.ts'
 
 const minutesOf = (lessons: readonly LessonSummary[]): number => sum(lessons.map(({ minutes }) => minutes))
-
-const tableOf = (headings: readonly string[], rows: readonly (readonly unknown[])[]): string =>
-  [headings, headings.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
 
 /** `docs/reference/syllabus.md`: the course for somebody who plans a workshop. */
 export const syllabus = (course: CourseIndex, concepts: readonly IndexEntry[]): string => {
   const all = allLessons(course)
-  const rowOf = (lesson: LessonSummary): readonly unknown[] => [
+  const rowOf = (lesson: LessonSummary): readonly string[] => [
     `${headingOf(lesson)}<br>\`${lesson.id}\``,
     lesson.question,
-    lesson.minutes,
+    String(lesson.minutes),
     lesson.teaches.map(phrase => `${phrase}.`).join('<br>'),
   ]
   return `${[
@@ -26,11 +24,11 @@ export const syllabus = (course: CourseIndex, concepts: readonly IndexEntry[]): 
     ...course.tracks.flatMap(({ title, about, lessons }) => [
       `## ${title}`,
       `${about} It takes ${formatCount(minutesOf(lessons), 'minute')}.`,
-      tableOf(['Lesson', 'Question', 'Minutes', 'Main ideas'], lessons.map(rowOf)),
+      table(['Lesson', 'Question', 'Minutes', 'Main ideas'], lessons.map(rowOf)),
     ]),
     '## Index of concepts',
     'Where it says "More", press `>` on that page.',
-    tableOf(
+    table(
       ['Concept', 'Lesson', 'Page'],
       concepts.map(({ concept, lesson, page }) => [concept, `\`${lesson}\``, page]),
     ),

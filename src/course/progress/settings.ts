@@ -8,25 +8,32 @@ import { hasJsonComments, parseJsonWithComments } from '../../files/json-with-co
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { LANGUAGE_IDS, type Language } from '../exercises/language.ts'
 
-/** The fields of `settings.json`, which may be edited by hand. */
+/** The fields of `settings.json`, which may be edited by hand. `SETTINGS_SCHEMA` describes them. */
 export interface UserSettings {
-  /** A multiple of the speed at which a lab plays by default. */
   readonly speed: number
-  /** The language of new exercise files (default TypeScript). */
   readonly language?: Language
   readonly theme: {
-    /** Set a flag to false to turn that feature off even if the terminal supports it. */
     readonly colour: boolean
     readonly unicode: boolean
-    /** If absent, the terminal is asked. */
     readonly background?: 'light' | 'dark'
   }
 }
 
 export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: true, unicode: true } }
 
+interface SettingSchema {
+  readonly description: string
+  readonly default: unknown
+  readonly if: object
+  readonly else: { readonly invalid: { readonly rule: string; readonly fallback: unknown } }
+  readonly properties?: SettingSchemas
+}
+
+export type SettingSchemas = { readonly [name: string]: SettingSchema }
+
 /** The value has to match `schema`, which `rule` says in words. Otherwise `fallback` takes its place. */
-const setting = (rule: string, schema: object, fallback?: unknown): object => ({
+const setting = (description: string, rule: string, schema: object, fallback?: unknown): SettingSchema => ({
+  description,
   default: fallback,
   if: schema,
   else: { invalid: { rule, fallback } },
@@ -48,16 +55,30 @@ const invalidKeyword = (mistakes: Set<string>): FuncKeywordDefinition => ({
 const { speed, theme } = DEFAULT_USER_SETTINGS
 
 const THEME_SCHEMA = {
-  colour: setting('true or false', { type: 'boolean' }, theme.colour),
-  unicode: setting('true or false', { type: 'boolean' }, theme.unicode),
-  background: setting('"light", "dark" or "auto"', { enum: ['light', 'dark', 'auto'] }),
+  colour: setting('Uses colour if the terminal has it.', 'true or false', { type: 'boolean' }, theme.colour),
+  unicode: setting(
+    'Uses symbols beyond ASCII if the terminal has them, also in what commands print.',
+    'true or false',
+    { type: 'boolean' },
+    theme.unicode,
+  ),
+  background: setting('Chooses the set of colours. By default, the terminal is asked.', '"light", "dark" or "auto"', {
+    enum: ['light', 'dark', 'auto'],
+  }),
 }
 
-const SCHEMA = {
-  speed: setting('a number above 0', { type: 'number', exclusiveMinimum: 0 }, speed),
-  theme: { ...setting('an object', { type: 'object' }, theme), properties: THEME_SCHEMA },
-  language: setting('"typescript" or "python"', { enum: LANGUAGE_IDS }),
-} satisfies Schema<UncheckedObject>
+export const SETTINGS_SCHEMA: SettingSchemas = {
+  speed: setting(
+    'How fast runs play, as a multiple of the usual speed.',
+    'a number above 0',
+    { type: 'number', exclusiveMinimum: 0 },
+    speed,
+  ),
+  theme: { ...setting('How the screens look.', 'an object', { type: 'object' }, theme), properties: THEME_SCHEMA },
+  language: setting('The language of new exercise files. By default, it is TypeScript.', '"typescript" or "python"', {
+    enum: LANGUAGE_IDS,
+  }),
+}
 
 /** Checking the schema itself would take longer than all the rest. */
 const AJV_OPTIONS = { meta: false, validateSchema: false, strictTypes: false, removeAdditional: 'all' } as const
@@ -70,7 +91,8 @@ interface CheckedSettings {
 const checkSettings = async (directory: string, text: string): Promise<CheckedSettings> => {
   const mistakes = new Set<string>()
   const ajvOptions = { ...AJV_OPTIONS, keywords: [invalidKeyword(mistakes)] }
-  const { store } = await openConf(directory, { schema: SCHEMA, ajvOptions, deserialize: () => parseJsonObject(text) })
+  const schema = SETTINGS_SCHEMA as Schema<UncheckedObject>
+  const { store } = await openConf(directory, { schema, ajvOptions, deserialize: () => parseJsonObject(text) })
   if (isRecord(store.theme) && store.theme.background === 'auto') Reflect.deleteProperty(store.theme, 'background')
   return { settings: store as unknown as UserSettings, mistakes: [...mistakes] }
 }
@@ -79,7 +101,7 @@ const CACHE_FILE = 'latest.settings'
 
 /** Loading conf and compiling the schema would add a fifth to every start, so that is done once after each change. */
 const checkSettingsOnce = async (directory: string, text: string): Promise<CheckedSettings> => {
-  const key = JSON.stringify([SCHEMA, text])
+  const key = JSON.stringify([SETTINGS_SCHEMA, text])
   const cached = JSON.parse(readCache(CACHE_FILE)?.toString() ?? '{}')
   if (cached.key === key) return cached.checked
   const checked = await checkSettings(directory, text)
@@ -170,7 +192,7 @@ const parseJsonObject = (text: string): UncheckedObject => {
 }
 
 const THEME_MEMBERS = Object.keys(THEME_SCHEMA)
-const TOP_MEMBERS = Object.keys(SCHEMA)
+const TOP_MEMBERS = Object.keys(SETTINGS_SCHEMA)
 
 /** Those that are misspelt or misplaced. Any other unknown member may be a note, or belong to a later release. */
 const describeStrayMembers = (file: UncheckedObject): readonly string[] => {

@@ -93,40 +93,56 @@ export const daySchema = z.strictObject({
 })
 
 const promiseFields = {
-  says: text.describe('The promise in a short sentence.'),
-  request: name.describe('Its subject.'),
+  says: text.describe('The promise in a short sentence. Only its rule is checked.'),
+  request: name.describe('The kind of request that it is about.'),
   accepted: z
     .array(z.string())
     .exactOptional()
-    .describe('Days on which you accept that this promise is broken, such as `destroy:db`. The review lists them.'),
+    .describe(
+      'The faults that may break this promise. `accepted: [destroy:db]` excuses a breach by that fault, both on its day and among the aimed faults. The review lists them.',
+    ),
 }
 
 export const promiseSchema = z.union([
-  z.strictObject({ ...promiseFields, once: name.describe('No request has this call or record twice.') }),
   z.strictObject({
     ...promiseFields,
-    every: name.describe('Each request with this call, record or taken item, or each one that is `confirmed`, ...'),
-    has: name.describe('... has this call or record in the end.'),
-    unless: z
-      .literal('declined')
-      .exactOptional()
-      .describe('Exempts a request for which that call is declined, even after its confirmation.'),
+    once: name.describe('No request has this call or record twice, as in `once: charge`.'),
   }),
   z.strictObject({
     ...promiseFields,
-    freshMs: duration.describe('No value that the request reads has been out of date for longer than this.'),
-    of: name.exactOptional().describe('The value that has to be fresh (default: all that it reads).'),
+    every: name.describe(
+      'With `every: charge, has: order`, each request that has the first call or record ends up with the second too. `every: confirmed` covers each request whose client got an OK, and `every: item` each one that holds an item from a `take`.',
+    ),
+    has: name.describe('The call or record that such a request has in the end.'),
+    unless: z
+      .literal('declined')
+      .exactOptional()
+      .describe(
+        'A declined request is exempt, and is counted. It still breaks the promise if it is left with the call or item of `every`, or if the promised call is declined after the OK. `unless: declined` exempts a request whenever the promised call is declined.',
+      ),
+  }),
+  z.strictObject({
+    ...promiseFields,
+    freshMs: duration.describe(
+      'No value that the request reads has been out of date for longer than this, as in `freshMs: 3000`. Some request has to `write` the value.',
+    ),
+    of: name.exactOptional().describe('Limits the promise to one value, as in `of: price`.'),
   }),
   z.strictObject({
     ...promiseFields,
     seesOwn: name.describe(
-      'A request that writes this value and then reads it gets what it wrote, or something newer.',
+      'A request that writes this value and then reads it gets what it wrote, or something newer, as in `seesOwn: article`. For a record, a read finds it once it has been confirmed, and a job finds whatever its own request saves before the OK.',
     ),
   }),
-  z.strictObject({ ...promiseFields, keeps: name.describe('Each confirmed `add` is in this list in the end.') }),
   z.strictObject({
     ...promiseFields,
-    withinStock: name.describe('No more of these are confirmed than were in stock.'),
+    keeps: name.describe(
+      'The item of each confirmed request is in this list in the end, as in `keeps: cart`. An `add` in a fallback counts only if that fallback ran.',
+    ),
+  }),
+  z.strictObject({
+    ...promiseFields,
+    withinStock: name.describe('No more items are confirmed than were in stock, as in `withinStock: item`.'),
   }),
 ])
 

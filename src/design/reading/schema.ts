@@ -23,12 +23,18 @@ const perS = z.number().min(0).max(MAX_REQUESTS_PER_S)
 
 const common = {
   called: text.exactOptional().describe('What sentences call the part, such as `the bank` (default: its name).'),
-  price: z.number().min(0).exactOptional().describe('What each of its machines costs (default 0).'),
+  price: z
+    .number()
+    .min(0)
+    .exactOptional()
+    .describe('What each of its machines costs, in a brief with a budget (default 0).'),
   in: z
     .array(name)
     .min(1)
     .exactOptional()
-    .describe('The places in which it stands. Its machines take them in turn, and callers prefer the nearest.'),
+    .describe(
+      'The places in which it stands. Its machines take them in turn, so `count: 3, in: [europe, america]` puts two in Europe.',
+    ),
 }
 const countUpTo = (max: number) =>
   z.number().int().min(1).max(max).exactOptional().describe('Its machines (default 1).')
@@ -46,19 +52,30 @@ const part = z.discriminatedUnion('kind', [
     retries: retries
       .exactOptional()
       .describe(
-        'How often they try again (default 0). If there are places, each retry goes to the next nearest server.',
+        'How often they try again after an error or a timeout (default 0). If there are places, each retry goes to the next nearest server.',
       ),
-    backoff: z.boolean().exactOptional().describe('Whether they pause before a retry, with jitter (default false).'),
-    keys: z.boolean().exactOptional().describe('Whether a retry carries the key of its request (default false).'),
+    backoff: z.boolean().exactOptional().describe('With `backoff: true`, they pause before a retry, with jitter.'),
+    keys: z
+      .boolean()
+      .exactOptional()
+      .describe('With `keys: true`, they send an idempotency key, so that all attempts of a request share one id.'),
   }),
   z.strictObject({
-    kind: z.literal('balancer').describe('Passes each request to the app server with the fewest open requests.'),
+    kind: z
+      .literal('balancer')
+      .describe(
+        'Passes each request to the app server with the fewest open requests. If that one refuses the connection, it tries another, but it passes errors on.',
+      ),
     ...common,
     to: name.describe('The app servers behind it.'),
     checkMs: duration.exactOptional().describe('How often it checks their health (default: never).'),
   }),
   z.strictObject({
-    kind: z.literal('app').describe('Servers that run the steps of requests.'),
+    kind: z
+      .literal('app')
+      .describe(
+        'Servers that run the steps of requests. Without a balancer, callers take turns among the nearest ones.',
+      ),
     ...common,
     count: countUpTo(MAX_MACHINES),
     workers: z
@@ -67,7 +84,9 @@ const part = z.discriminatedUnion('kind', [
       .min(1)
       .max(100_000)
       .exactOptional()
-      .describe(`How many requests each machine works on at a time (default ${DEFAULTS.app.workers}).`),
+      .describe(
+        `How many requests each machine works on at a time (default ${DEFAULTS.app.workers}). A request occupies its worker until it ends.`,
+      ),
     takesMs: duration
       .exactOptional()
       .describe(`How long a worker computes before the first step (default ${DEFAULTS.app.takesMs}).`),
@@ -83,12 +102,15 @@ const part = z.discriminatedUnion('kind', [
     ...common,
     of: name.describe('The database behind it.'),
     ttlMs: duration.exactOptional().describe(`How long an entry lives (default ${DEFAULTS.cache.ttlMs}).`),
-    coalesce: z.boolean().exactOptional().describe('Whether misses for one key share a read (default false).'),
+    coalesce: z
+      .boolean()
+      .exactOptional()
+      .describe('With `coalesce: true`, simultaneous misses for one key share a read.'),
     leases: z
       .boolean()
       .exactOptional()
       .describe(
-        'A write through the cache deletes its entry. With leases, it also stops reads that are under way from filling the entry (default false).',
+        'A write through the cache deletes its entry. With `leases: true`, it also stops reads that are under way from bringing the entry back.',
       ),
   }),
   z.strictObject({
@@ -100,7 +122,7 @@ const part = z.discriminatedUnion('kind', [
     redeliverMs: timeoutMs
       .exactOptional()
       .describe(
-        `How long it waits for an acknowledgement before it delivers a message again (default ${DEFAULTS.queue.redeliverMs}).`,
+        `The visibility timeout: how long it waits for an acknowledgement before it delivers a message again (default ${DEFAULTS.queue.redeliverMs}).`,
       ),
     maxDeliveries: z
       .number()
@@ -108,7 +130,7 @@ const part = z.discriminatedUnion('kind', [
       .min(1)
       .exactOptional()
       .describe(
-        'After this many deliveries without an acknowledgement, a message moves to a dead-letter queue, and its steps stay undone (default: no limit).',
+        'After this many deliveries without an acknowledgement, a message moves to a dead-letter queue, and its steps stay undone (default: no limit). A consumer that is already down uses up no delivery, but one that crashes during a job does. A limit of 1 also models a destructive pop.',
       ),
   }),
   z.strictObject({
@@ -120,15 +142,17 @@ const part = z.discriminatedUnion('kind', [
       .int()
       .min(2)
       .exactOptional()
-      .describe('With 20, it declines every 20th call of each name.'),
+      .describe('With `declinesEvery: 20`, it declines every 20th call of each name.'),
     verb: z
       .string()
       .regex(/^[a-z]{2,12}$/, 'write one word of lower-case letters, such as "sends"')
       .exactOptional()
-      .describe('What it does with a call in a story, such as `sends` (default `makes`).'),
+      .describe('What it does with a call in a story. `verb: sends` replaces "makes".'),
   }),
   z.strictObject({
-    kind: z.literal('database').describe('Its first machine starts as the primary.'),
+    kind: z
+      .literal('database')
+      .describe('Stores values, records, lists and stocks. If it has a primary, its first machine starts as that.'),
     ...common,
     count: countUpTo(MAX_DATABASE_MACHINES),
     replication: z
@@ -140,26 +164,26 @@ const part = z.discriminatedUnion('kind', [
     primaryCalled: z
       .enum(['primary', 'leader'])
       .exactOptional()
-      .describe('The word for its primary in stories and diagrams.'),
+      .describe('The word for its primary in stories and diagrams, as in `primaryCalled: leader`.'),
     failoverMs: z
       .number()
       .min(100)
       .max(HOUR_MS)
       .exactOptional()
       .describe(
-        `How long the primary has to be silent before a replica takes over (default ${DEFAULTS.failoverMs}, or ${DEFAULTS.electionMs} for \`majority\`).`,
+        `How long the primary has to be silent before a replica takes over (default ${DEFAULTS.failoverMs}, as in Patroni, or ${DEFAULTS.electionMs} for \`majority\`).`,
       ),
     conflicts: z
       .enum(['last-write', 'merge'])
       .exactOptional()
       .describe(
-        'What a leaderless or multi-primary database does with concurrent writes: the later one wins (the default), or the items of both are kept. One that merges holds only what `add` and `take` change.',
+        'What a leaderless or multi-primary database does with concurrent writes: by default the later one wins, and `conflicts: merge` keeps the items of both. One that merges holds only what `add` and `take` change.',
       ),
     reads: z
       .enum(['latest', 'nearest', 'any'])
       .exactOptional()
       .describe(
-        'Whether a read gets the latest confirmed value (the default), what the nearest machine has, or what `any` has, each in turn.',
+        'Whether a read gets the latest confirmed value (the default), what the nearest machine has, or what any machine has, each in turn. The last two may return stale data.',
       ),
     messagesPerS: z
       .number()
@@ -203,32 +227,43 @@ export type StepDefinition = {
 const steps: z.ZodType<StepList> = z.lazy(() => z.array(stepSchema).min(1))
 
 const fallbackOptions = {
-  optional: z.boolean().exactOptional().describe('Whether the request goes on if this step fails (default false).'),
-  otherwise: steps.exactOptional().describe('The steps to run instead if this one fails.'),
+  optional: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'With `optional: true`, the request goes on if this step fails. It counts as served, and is reported as degraded.',
+    ),
+  otherwise: steps
+    .exactOptional()
+    .describe('The steps to run instead if this one fails, as in `otherwise: [{ read: price, at: archive }]`.'),
 }
 const stepOptions = {
   timeoutMs: timeoutMs
     .exactOptional()
     .describe(
-      `How long the app server waits for one attempt (default ${DEFAULTS.step.timeoutMs}, or longer if the step needs it).`,
+      `How long the app server waits for one attempt, as in \`timeoutMs: 2s\` (default ${DEFAULTS.step.timeoutMs}, or longer if the step, or the steps of the app that it calls, need that).`,
     ),
   retries: retries
     .exactOptional()
-    .describe(`How often it tries again (default ${DEFAULTS.step.retries}, but 0 for \`call\` and \`enqueue\`).`),
+    .describe(
+      `How often it tries again, as in \`retries: 2\` (default ${DEFAULTS.step.retries}, but 0 for \`call\` and \`enqueue\`). It retries after an error or a timeout, with exponential backoff and jitter, but never after a decline.`,
+    ),
   breaker: z
     .boolean()
     .exactOptional()
-    .describe('Whether five errors or timeouts in a row make the step fail at once for 1 s (default false).'),
+    .describe(
+      'With `breaker: true`, five errors or timeouts in a row make the step fail at once for 1 s. Then one call is let through, and closes the breaker if it succeeds. Each machine has its own.',
+    ),
   ...fallbackOptions,
 }
 const undo = name
   .exactOptional()
-  .describe('What takes this step back if a later one fails or is declined, such as `refund` (default: nothing).')
+  .describe('What takes this step back if a later one fails or is declined, as in `undo: refund`.')
 const stopIfDone = z
   .boolean()
   .exactOptional()
   .describe(
-    "Whether the enclosing call or job ends with an OK if the request's record is there already (default false).",
+    "With `stopIfDone: true`, the enclosing call or job ends with an OK if the request's record is there already.",
   )
 const store = name.describe('A database or a cache.')
 
@@ -238,41 +273,53 @@ const atomic = z
   .boolean()
   .exactOptional()
   .describe(
-    'Whether the database makes the change in one operation (the default). Otherwise the app server reads the value and writes it back, as it must with a leaderless database, and with a multi-primary one unless that merges an `add`.',
+    'By default, the database makes the change in one operation. With `atomic: false`, the app server reads the value and writes it back, as it must with a leaderless database, and with a multi-primary one unless that merges an `add`.',
   )
 
 export const stepSchema = z.union([
   z.strictObject({
-    read: name.describe('Reads this value, which all requests share, or this record.'),
+    read: name.describe(
+      "Reads one value that all requests share, as in `{ read: price, at: db }`. If some request saves this name, it reads that record instead: the request's own, or else the newest that has been confirmed.",
+    ),
     at: store,
     stopIfDone,
     primary: z
       .boolean()
       .exactOptional()
-      .describe('Whether only the primary of this database may answer, whatever its `reads` are (default false).'),
+      .describe('With `primary: true`, only the primary of this database may answer, whatever its `reads` are.'),
     ...stepOptions,
   }),
-  z.strictObject({ write: name.describe('Overwrites this shared value.'), at: store, ...stepOptions }),
   z.strictObject({
-    save: name.describe("Saves a record of this name under the request's id."),
+    write: name.describe(
+      'Overwrites a shared value, as in `{ write: price, at: db }`. If `at` names a cache, the write goes to the database, and the app server deletes the entry afterwards.',
+    ),
+    at: store,
+    ...stepOptions,
+  }),
+  z.strictObject({
+    save: name.describe("Saves a record under the request's id, as in `{ save: order, at: db }`."),
     at: store,
     unique: z
       .boolean()
       .exactOptional()
-      .describe('Whether a unique constraint keeps a repeat from leaving a second record (default true).'),
+      .describe(
+        'A repeat with the same id leaves one record, as with a unique constraint, unless all steps that save it there have `unique: false`.',
+      ),
     stopIfDone,
     undo,
     ...stepOptions,
   }),
   z.strictObject({
-    add: name.describe('Adds an item to this shared list, such as `cart`.'),
+    add: name.describe('Adds an item to a shared list, as in `{ add: cart, at: db }`.'),
     at: database,
     atomic,
     undo,
     ...stepOptions,
   }),
   z.strictObject({
-    take: name.describe('Takes one of these from a limited stock, such as `item`. If none is left, the request ends.'),
+    take: name.describe(
+      'Takes one from a limited stock, as in `{ take: item, at: db, stock: 50 }`. If none is left, the request ends.',
+    ),
     at: database,
     stock: stock.describe(
       'How many there are when a day begins. Each machine of a `split` database has an equal share, and an app server asks one after another.',
@@ -282,33 +329,51 @@ export const stepSchema = z.union([
     ...stepOptions,
   }),
   z.strictObject({
-    call: name.describe('Has a provider or another app do this, such as `charge`. If it declines, the request ends.'),
+    call: name.describe(
+      'Has a provider or another app do something, as in `{ call: charge, at: bank }`. If it declines, the request ends.',
+    ),
     at: name.describe('A provider, an app, or the balancer of an app.'),
-    steps: steps.exactOptional().describe('What that app does, on a worker of its own.'),
+    steps: steps
+      .exactOptional()
+      .describe(
+        'What that app does, on a worker of its own, as in `{ call: quote, at: billing, steps: [{ read: price, at: db }] }`. The caller waits, and errors and declines travel back to it.',
+      ),
     undo,
-    key: z.boolean().exactOptional().describe("Whether the request's id goes along as a key (default false)."),
+    key: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        "With `key: true`, the request's id goes along as an idempotency key, and a provider does the work only once. Otherwise each try gets a new id.",
+      ),
     ...stepOptions,
   }),
   z.strictObject({
-    enqueue: name.describe("Hands a job to this queue's workers."),
+    enqueue: name.describe(
+      'Hands a job to a queue. `{ enqueue: jobs }` makes the remaining steps the job, and answers the caller. A job that fails is not acknowledged, and is delivered again.',
+    ),
     steps: z
       .union([steps, z.record(name, steps)])
       .exactOptional()
       .describe(
-        'The job, or for a topic that of each app. By default, the remaining steps are the job, and the caller is answered.',
+        'Makes these steps the job, while the request goes on, as in `{ enqueue: jobs, steps: [{ call: mail, at: smtp }] }`. A topic has a list for each app, as in `{ enqueue: events, steps: { mailer: [{ call: mail, at: smtp }], indexer: [{ save: entry, at: db }] } }`.',
       ),
     outbox: z
       .boolean()
       .exactOptional()
       .describe(
-        'In a transaction: whether the job is stored with its writes, and sent by a relay afterwards (default false).',
+        'In a transaction, `outbox: true` stores the job with the writes. The design gains the part `DATABASE-relay`, which polls for the job, puts it into the queue and deletes it. The relay can crash, and send a job twice.',
       ),
     ...stepOptions,
   }),
-  z.strictObject({ parallel: steps.describe('Runs these steps all at once, and waits for all.'), ...fallbackOptions }),
+  z.strictObject({
+    parallel: steps.describe(
+      'Runs steps all at once, and waits for all of them, as in `{ parallel: [{ read: price, at: db }, { call: hint, at: search }] }`.',
+    ),
+    ...fallbackOptions,
+  }),
   z.strictObject({
     transaction: steps.describe(
-      'Its writes to one database take effect together or not at all. Its other steps come first.',
+      'Makes writes to one database take effect together or not at all, as in `{ transaction: [{ save: order, at: db }, { add: cart, at: db }] }`. Its other steps come first, so a `call` or an `enqueue` in it leaves before the commit.',
     ),
     undo,
     ...stepOptions,
@@ -323,12 +388,14 @@ const request = z.strictObject({
 
 /** Checks only the shape. `validateDesign` checks that the parts fit together. */
 export const designSchema = z.strictObject({
-  format: z.literal([1, 2]).exactOptional().describe('Has no effect, and can be left out.'),
+  format: z.literal([1, 2]).exactOptional().describe('A line such as `format: 2` has no effect, and can be left out.'),
   parts: z.record(name, part).describe('The parts of the system, by name.'),
   distances: z
     .record(z.string().regex(new RegExp(`^${NAME}\\|${NAME}$`), 'write two places, as in eu|us'), duration)
     .exactOptional()
-    .describe('How long a message takes between two places, in ms: `{eu|us: 45}`. Within a place it takes 1 to 2 ms.'),
+    .describe(
+      'The one-way latency between two places, as in `distances: { europe|america: 45 }`. Any other message takes 1 to 2 ms.',
+    ),
   requests: z.record(name, request).describe('The kinds of request, by name.'),
 })
 

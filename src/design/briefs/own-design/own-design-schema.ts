@@ -9,19 +9,24 @@ const percent = z.number().min(0).max(100)
 export const ownDesignSchema = z.strictObject({
   title: z.string().trim().min(1).max(80).describe("The system's name."),
   ...designSchema.shape,
-  peak: z.number().min(2).max(5).default(3).describe('By how much the load multiplies on the day `peak`.'),
+  peak: z
+    .number()
+    .min(2)
+    .max(5)
+    .default(3)
+    .describe('The factor by which the load grows on the day `peak`, from 2 to 5 (default 3).'),
   served: z
     .union([z.record(z.string(), percent), percent])
     .default({})
     .describe(
-      `The percentage of requests to serve on every day: one for all, or by kind (default ${DEFAULT_SERVED_PERCENT}).`,
+      `The percentage of requests to serve on every day (default ${DEFAULT_SERVED_PERCENT}). Give one number, or one for each kind, as in \`{ page: 80, order: 99 }\`.`,
     ),
   promises: z.array(promiseSchema).max(16).default([]).describe('What has to hold for the data on every day.'),
   accepted: z
     .array(z.string())
     .default([])
     .describe(
-      'Days on which requests may go unserved, such as `crash:db`, or parts for all their days. The promises still have to hold.',
+      'Days on which requests may go unserved, such as `crash:db`, or parts for all their days. The promises still have to hold, and the system has to recover.',
     ),
 })
 

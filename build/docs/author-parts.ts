@@ -1,4 +1,4 @@
-import * as z from 'zod'
+import type * as z from 'zod'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { caseSchema } from '../../src/course/cases/case-schema.ts'
 import { exerciseSchema } from '../../src/course/exercises/exercise-schema.ts'
@@ -35,15 +35,8 @@ import type { RegisteredProtocol } from '../../src/engine/protocols/registration
 import { protocolsByName } from '../../src/engine/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/engine/sim/strategies.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/widgets/keymap.ts'
-
-const code = (text: string): string => `\`${text}\``
-const either = (words: readonly string[]): string =>
-  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words.map(code))
-
-const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
-  [head, head.map(() => '---'), ...rows]
-    .map(cells => `| ${cells.map(cell => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-    .join('\n')
+import { isLiveLabel, memberList, objectsIn, objectsOf, type Schema } from './field-list.ts'
+import { code, either, type Parts, table } from './markdown.ts'
 
 const exampleList = (examples: readonly SyntaxExamples[]): string =>
   examples
@@ -66,61 +59,6 @@ const optionTable = (declared: { readonly [name: string]: OptionDeclaration<Json
       code(JSON.stringify(usual)),
     ]),
   )
-
-type Schema = z.core.JSONSchema.JSONSchema
-
-/** The objects that a schema allows, behind lists, names and alternatives. */
-const objectsIn = (schema: Schema): readonly Schema[] => {
-  if (schema.properties !== undefined) return [schema]
-  const inner = [schema.additionalProperties, schema.items, ...(schema.anyOf ?? []), ...(schema.oneOf ?? [])]
-  return inner.flatMap(one => (typeof one === 'object' && !Array.isArray(one) ? objectsIn(one) : []))
-}
-
-const valuesOf = ({ const: only, enum: several, items }: Schema): readonly string[] => {
-  if (typeof items === 'object' && !Array.isArray(items)) return valuesOf(items)
-  return (several ?? (only === undefined ? [] : [only])).map(String)
-}
-
-const isLiveLabel = ({ properties = {} }: Schema): boolean => 'latest' in properties && 'tint' in properties
-
-/** The paths of the fields whose own fields are described by hand, or on another page. */
-const LISTED_ELSEWHERE = ['panels', 'design', 'rounds.days', 'rounds.promises', 'stops.practice']
-
-/** Links have a table of their own. `firstPaths` maps each set of fields to the member that lists it in full. */
-const memberList = (
-  objects: readonly Schema[],
-  indent = '',
-  parent = '',
-  firstPaths = new Map<string, string>(),
-): string => {
-  const areLinks = objects.some(one => one.properties?.reorderMs !== undefined)
-  const members = objects.flatMap(one => Object.entries(one.properties ?? {}))
-  const items = members.map(([name, schema]) => {
-    if (typeof schema !== 'object' || schema.deprecated) return ''
-    if (areLinks && Object.hasOwn(linkPropertyDeclarations, name)) return ''
-    const isNeeded = objects.every(one => one.required?.includes(name))
-    const values = valuesOf(schema)
-    const choice = values.length === 0 ? '' : ` Write ${either(values)}.`
-    const isUnsaidLabel = objectsIn(schema).some(isLiveLabel) && !/live label/i.test(schema.description ?? '')
-    const form = isUnsaidLabel ? ' It is [a live label](#live-labels).' : choice
-    // Live labels have a section of their own. Only their own kind of panel lists gauges in full.
-    const isListedElsewhere = LISTED_ELSEWHERE.includes(`${parent}${name}`) || (name === 'gauges' && !isNeeded)
-    const parts = isListedElsewhere ? [] : objectsIn(schema).filter(one => !isLiveLabel(one))
-    const line = `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${form}`
-    const [path, fields] = [`${parent}${name}`, JSON.stringify(parts.map(one => [one.properties, one.required]))]
-    const firstPath = firstPaths.get(fields) ?? path
-    if (firstPath !== path) return `${line} It takes the same fields as ${code(firstPath)}.`
-    const inner = memberList(parts, `${indent}  `, `${path}.`, firstPaths)
-    if (inner === '') return line
-    firstPaths.set(fields, path)
-    return `${line}\n${inner}`
-  })
-  // Alternatives have members in common.
-  return [...new Set(items)].filter(item => item !== '').join('\n')
-}
-
-const objectsOf = (schema: z.ZodType): readonly Schema[] =>
-  objectsIn(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))
 
 /** Each heading stands above the field that it is listed under, and covers the fields that follow in the schema. */
 const LAB_FIELD_HEADINGS: { readonly [field: string]: string } = {
@@ -229,8 +167,7 @@ const storyOfLab = (document: string): string => {
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
 }
 
-/** What documents have between `<!-- NAME -->` and `<!-- end -->`. */
-const PARTS: { readonly [name: string]: (document: string) => string } = {
+export const AUTHOR_PARTS: Parts = {
   'its story': storyOfLab,
   members: labFieldSections,
   'front matter': () => memberList(objectsOf(frontMatterSchema)),
@@ -302,11 +239,3 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
       ...[...protocolsByName.values()].map(protocolSection),
     ].join('\n\n'),
 }
-
-/** A document that is written by hand, with each part that comes from the source as the source has it now. */
-export const labsDocument = (written: string): string =>
-  written.replace(/<!-- ([a-z ]+) -->(\s*).*?<!-- end -->/gs, (_, name: string, space: string) => {
-    const part = PARTS[name]
-    if (part === undefined) throw new Error(`a document asks for "${name}"; there are ${Object.keys(PARTS).join(', ')}`)
-    return `<!-- ${name} -->${space}${part(written)}${space}<!-- end -->`
-  })

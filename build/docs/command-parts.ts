@@ -1,0 +1,86 @@
+import type { CliCommand } from '../../src/cli/command.ts'
+import { cliCommands, commandGroups } from '../../src/cli/command-list.ts'
+import { globalOptions, type OptionSpecs } from '../../src/cli/options.ts'
+import { SETTINGS_SCHEMA, type SettingSchemas } from '../../src/course/progress/settings.ts'
+import { groupBy } from '../../src/engine/kernel/group-by.ts'
+import { formatKeyboardKey, type KeyScope, keymap } from '../../src/tui/widgets/keymap.ts'
+import { code, either, type Parts, paragraphs, table } from './markdown.ts'
+
+const argumentList = (specs: OptionSpecs, prefix: string): readonly string[] =>
+  Object.entries(specs).map(([name, { describe, choices, default: usual, demandOption, requiresArg }]) => {
+    const need = demandOption && requiresArg ? ' (needed)' : ''
+    const values = choices ? ` Write ${either(choices.map(String))}.` : ''
+    const byDefault = usual === undefined ? '' : ` The default is ${code(usual)}.`
+    return `- ${code(`${prefix}${name}${requiresArg ? ' VALUE' : ''}`)}${need}: ${describe}.${values}${byDefault}`
+  })
+
+/** The examples have a prompt, so that the test of the manual leaves them to the test of the help. */
+const commandSection = ({ name, command, describe, details, positionals = {}, options = {}, examples }: CliCommand) => {
+  const lines = examples.map(([line, about]) => `# ${about}\n$ ${line.replaceAll('$0', 'netsplit')}`)
+  return paragraphs(
+    `## ${code(name)}`,
+    `${code(command)}: ${describe}. ${details ?? ''}`.trim(),
+    [...argumentList(positionals, ''), ...argumentList(options, '--')].join('\n'),
+    ['```sh', ...lines, '```'].join('\n'),
+  )
+}
+
+const SCOPE_TITLES: { readonly [scope in KeyScope]: string } = {
+  everywhere: 'Everywhere',
+  list: 'A list',
+  text: 'A text',
+  lab: 'A page with a cluster, or the sandbox',
+  lesson: 'A lesson',
+  more: '"More"',
+  experiment: 'An experiment',
+  'free-experiment': 'An experiment without a goal',
+  attack: 'An experiment with a goal',
+  'what-if': 'A what-if',
+  question: 'A question',
+  quiz: 'A quiz',
+  'track-recap': 'The end of a track',
+  'route-list': "A route's steps",
+  progress: 'Progress',
+  exercise: 'An exercise',
+  design: 'A brief',
+  'own-design': 'Your own design',
+  incident: 'An incident',
+  sandbox: 'The sandbox',
+  'atlas-system': 'A real system',
+  comparison: 'Two systems side by side',
+}
+
+const keyRows = (scope: string, title: string): readonly (readonly string[])[] => {
+  const bindings = keymap.filter(binding => binding.scope === scope)
+  return [...groupBy(bindings, ({ description }) => description)].map(([description, same], index) => [
+    index === 0 ? title : '',
+    same.flatMap(({ keys }) => keys.map(formatKeyboardKey).map(code)).join(' '),
+    description,
+  ])
+}
+
+const settingRows = (schemas: SettingSchemas, prefix = ''): readonly (readonly string[])[] =>
+  Object.entries(schemas).flatMap(([name, { description, properties, default: usual, else: otherwise }]) =>
+    properties
+      ? settingRows(properties, `${name}.`)
+      : [[code(prefix + name), description, otherwise.invalid.rule, usual === undefined ? '' : code(String(usual))]],
+  )
+
+/** The index links to every command, so the test of the links fails if the page lacks the part of one. */
+export const COMMAND_PARTS: Parts = {
+  'command index': () =>
+    table(
+      ['group', 'command', 'what it does'],
+      commandGroups.flatMap(({ title, commands }) =>
+        commands.map(({ name, describe }, index) => [index === 0 ? title : '', `[${code(name)}](#${name})`, describe]),
+      ),
+    ),
+  ...Object.fromEntries(cliCommands.map(command => [`netsplit ${command.name}`, () => commandSection(command)])),
+  'global options': () => argumentList(globalOptions, '--').join('\n'),
+  keymap: () =>
+    table(
+      ['where', 'keys', 'what they do'],
+      Object.entries(SCOPE_TITLES).flatMap(([scope, title]) => keyRows(scope, title)),
+    ),
+  settings: () => table(['setting', 'what it does', 'value', 'default'], settingRows(SETTINGS_SCHEMA)),
+}
