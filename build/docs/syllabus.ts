@@ -12,7 +12,7 @@ export const syllabus = (course: CourseIndex, concepts: readonly IndexEntry[]): 
   const all = allLessons(course)
   const rowOf = (lesson: LessonSummary): readonly string[] => [
     `${headingOf(lesson)}<br>\`${lesson.id}\``,
-    lesson.question,
+    lesson.question ?? '',
     String(lesson.minutes),
     lesson.teaches.map(phrase => `${phrase}.`).join('<br>'),
   ]
