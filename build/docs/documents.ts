@@ -8,11 +8,12 @@ import { COMMAND_PARTS } from './command-parts.ts'
 import { conceptIndex } from './concept-index.ts'
 import { DESIGN_PARTS } from './design-parts.ts'
 import { syllabus } from './syllabus.ts'
+import { WORKSHOP_PARTS } from './workshop-parts.ts'
 
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
 const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
-const PARTS = { ...AUTHOR_PARTS, ...COMMAND_PARTS, ...DESIGN_PARTS }
+const PARTS = { ...AUTHOR_PARTS, ...COMMAND_PARTS, ...DESIGN_PARTS, ...WORKSHOP_PARTS }
 
 /** A document that is written by hand, with each part that comes from the source as the source has it now. */
 const withFreshParts = (written: string): string =>
@@ -27,6 +28,7 @@ const PARTLY_GENERATED = [
   'reference/design-files',
   ...['labs', 'conditions', 'lessons', 'quizzes', 'panels', 'protocols'].map(name => `reference/${name}`),
   'reference/practice-files',
+  'reference/workshops',
   'writing/first-lesson',
 ]
 

@@ -28,9 +28,9 @@ export interface ActivitySplit {
   readonly leftOut: readonly WorkshopActivity[]
 }
 
-const MIN_MINUTES_FOR_BREAK = 60
+export const MIN_MINUTES_FOR_BREAK = 60
 /** Two breaks from 160 minutes, three from 240, and so on. */
-const MINUTES_PER_BREAK = 80
+export const MINUTES_PER_BREAK = 80
 export const MIN_MINUTES_FOR_LONG_BREAKS = 120
 const MAX_MINUTES_TO_MOVE_BREAK = 20
 const MIN_MINUTES_BEFORE_BREAK = 20

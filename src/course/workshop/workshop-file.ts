@@ -20,14 +20,30 @@ import { courseWithOnlyLessons, withExercisesOfUnknownLessonsAtEnd } from './cho
 const pageNames = z.array(z.union([z.int().min(1), z.string().min(1)]))
 
 const entrySchema = z.strictObject({
-  lesson: z.string().optional(),
-  pages: pageNames.min(1).optional(),
-  locked: pageNames.optional(),
-  exercise: z.string().optional(),
-  minutes: z.int().min(1).max(180).optional(),
+  lesson: z.string().optional().describe('The id of a lesson, as in `netsplit list`, or of a chapter.'),
+  pages: pageNames
+    .min(1)
+    .optional()
+    .describe('The pages to show (default all). The puzzle is one of them, and a prediction includes its answer.'),
+  locked: pageNames
+    .optional()
+    .describe('The pages that open only with a three-digit code, which is in your notes and on the projector.'),
+  exercise: z
+    .string()
+    .optional()
+    .describe('The id of an exercise, in an entry of its own. If the file names any, the group sees only those.'),
+  minutes: z
+    .int()
+    .min(1)
+    .max(180)
+    .optional()
+    .describe("The working time for that exercise, from 1 to 180 (default the exercise's own estimate)."),
 })
 
-const workshopSchema = z.strictObject({ title: z.string().min(1), lessons: z.array(entrySchema).min(1) })
+export const workshopSchema = z.strictObject({
+  title: z.string().min(1).describe('The name of the workshop.'),
+  lessons: z.array(entrySchema).min(1).describe('Its lessons and exercises, in order. It may have only exercises.'),
+})
 
 type Entry = z.infer<typeof entrySchema>
 
