@@ -16,21 +16,24 @@ const [RIGHT, DOWN, ESCAPE] = ['\x1b[C', '\x1b[B', '\x1b']
 
 export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
   'docs/experiment.svg': {
-    title: 'netsplit: a learner cuts off the leader of a ticket shop, and two cities sell the same seat',
-    args: ['learn', 'shop/sold-twice'],
-    // With 80 columns, the partition would have scrolled out of the last screen.
-    cols: 100,
+    title: 'netsplit: a learner gets a customer charged twice, and then takes the place of the shop to prevent it',
+    args: ['learn', 'start/one-click'],
     play: async (terminal, show) => {
-      const restsAfter = (line: string) => new RegExp(`^(?=.*${line})(?=.*your move)`, 's')
-      await show('p partition', 4000)
-      terminal.send('p')
-      await show('Cut what?', 1500)
-      terminal.send('1')
-      await show(restsAfter('There are two leaders'), 2000)
+      await show('Press w to click Pay', 4000)
       terminal.send('w')
-      await show(restsAfter('✓ Alice gets an OK'), 1500)
-      terminal.send('b')
-      await show(/^(?=.*split\s+.*brain)(?=.* done)/s, 6000)
+      await show('The request is on its way', 2000)
+      terminal.send('d')
+      await show('Drop which message?', 1500)
+      terminal.send('2')
+      await show(/^(?=.*was a new payment)(?=.* done)/s, 5000)
+      terminal.send('\r')
+      await show('3 ask again, with key 1', 6000)
+      terminal.send('2')
+      await show('The bank had already charged', 5000)
+      terminal.send('u')
+      await show('3 ask again, with key 1', 1500)
+      terminal.send('3')
+      await show(/^(?=.*an idempotency key)(?=.* done)/s, 8000)
     },
   },
   'docs/what-if.svg': {

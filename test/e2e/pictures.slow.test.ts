@@ -4,8 +4,8 @@ import { skipWithout } from '../support/platform.ts'
 import { playScript, svgRowsOf } from './picture.ts'
 import { PICTURE_SCRIPTS } from './picture-scripts.ts'
 
-it('the README and the guide to lessons show the pictures that have a script, the experiment first', () => {
-  const shown = ['README.md', 'docs/learning/lessons.md']
+it('the README and the guides show the pictures that have a script, the experiment first', () => {
+  const shown = ['README.md', 'docs/learning/lessons.md', 'docs/learning/practice.md']
     .flatMap(file => readFileSync(file, 'utf8').match(/[\w-]+\.svg/g))
     .map(name => `docs/${name}`)
   expect(shown[0]).toBe('docs/experiment.svg')
