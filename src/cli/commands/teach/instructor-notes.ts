@@ -241,7 +241,7 @@ const WARM_UP: InstructorNote = [
 
 const AFTER_A_LESSON: InstructorNote = [
   'Discuss',
-  'After each lesson, ask one pair what they tried first. Then put its question to the room, about their own system. The plan has no minutes for this, so leave it out if you are behind.',
+  'If a lesson ends early, ask one pair what they tried first. Then put its question to the room, about their own system.',
 ]
 
 const notesOnFallacies = (workshop: WorkshopContext): readonly string[] =>

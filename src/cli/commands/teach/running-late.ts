@@ -66,13 +66,13 @@ const cutsIn = (activity: ScheduledActivity, { schedule }: WorkshopPlan): readon
   const destination = next && formatGoToDestination(next)
   const omit = (how: string): string =>
     saving(
-      `${how}${next === undefined ? ' and begin the closing' : destination ? ` and go on with @ ${destination}` : ''}`,
+      `${how}${next === undefined ? ' and begin the closing' : destination ? ` and go to @ ${destination}` : ''}`,
       activity.minutes,
     )
   if (activity.kind === 'break') return []
   if (activity.isOptional) return [omit('leave out this extra')]
-  if (activity.kind === 'lesson') return [...cutsInLesson(activity), omit('only say its point')]
-  if (activity.kind === 'case') return [omit('only say its point')]
+  if (activity.kind === 'lesson') return [...cutsInLesson(activity), omit('say its point')]
+  if (activity.kind === 'case') return [omit('say its point')]
   if (activity.kind === 'quiz' && next === undefined)
     return ['stop it when the closing is due, and leave the other questions as homework']
   if (activity.kind !== 'exercise') return [omit('leave it as homework')]
@@ -85,6 +85,6 @@ export const lateNotesFor = (activity: ScheduledActivity, plan: WorkshopPlan): r
   if (cuts.length === 0) return []
   const slack = activity.kind === 'quiz' ? plan.spareMinutes : slackMinutesOf(plan)
   const opening = `If ${slack === 0 ? '' : `over ${slack} min `}behind`
-  const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. As a last resort, ${cuts.at(-1)}`
+  const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. Failing that, ${cuts.at(-1)}`
   return [['Late', `${opening}, ${advice}.`]]
 }
