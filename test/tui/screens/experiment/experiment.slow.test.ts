@@ -51,7 +51,10 @@ describe('heal', () => {
 
   it('rewinds into an outage that is over', () => {
     const trial = open('fallacies/backoff', 8, 'h')
-    expect([offersOf(trial), textOf(trial)]).toEqual([['restart the API'], expect.stringContaining('Rewound')])
+    expect([offersOf(trial), textOf(trial)]).toEqual([
+      ['restart the API'],
+      expect.stringContaining('time is wound back'),
+    ])
   })
 
   it('stays on the page if nothing is broken', () => {
@@ -251,7 +254,7 @@ describe('a long list', () => {
 })
 
 it('opens beside a table that shows the end of a run', () => {
-  expect(offersOf(open('base/basically-available', 4, 'h'))).toContain('restart shard B')
+  expect(offersOf(open('base/basically-available', 5, 'h'))).toContain('restart shard B')
 })
 
 it('follows a relayed message to its end before it rests', () => {
