@@ -17,9 +17,9 @@ type Example =
   | { readonly line: string; readonly exit: number }
   | { readonly printed: string; readonly mends?: string }
 
-/** The commands of performance.md are benchmarks, and those of course.md need a clone. */
+/** The commands of measurements.md are benchmarks, and those of course.md need a clone. */
 const DOCUMENTS = ['README.md', ...readdirSync('docs', { recursive: true }).map(name => `docs/${name}`)].filter(
-  name => name.endsWith('.md') && !['docs/contributing/performance.md', 'docs/contributing/course.md'].includes(name),
+  name => name.endsWith('.md') && !['docs/contributing/measurements.md', 'docs/contributing/course.md'].includes(name),
 )
 
 const EXERCISE = resolve('lessons/exercises/pay-once')

@@ -44,7 +44,7 @@ it('every labelled survivor of the small exercises exists, and the manual has th
   const [caught, harmless, missed] = [undefined, 'harmless', 'missed'].map(kind =>
     mutants.filter(({ label }) => label === kind).length.toLocaleString('en'),
   )
-  expect(readFileSync('docs/contributing/validation.md', 'utf8')).toContain(
+  expect(readFileSync('docs/contributing/measurements.md', 'utf8')).toContain(
     `catch ${caught}, pass ${harmless} harmless ones and miss ${missed}`,
   )
 })

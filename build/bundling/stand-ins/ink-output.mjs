@@ -1,3 +1,4 @@
+// Ink's own Output splits every text into characters. docs/contributing/measurements.md has what that costs a key.
 import sliceAnsi from 'slice-ansi'
 import InkOutput from '../../../node_modules/ink/build/output.js'
 import { stringWidth } from '../../../src/tui/terminal/width.ts'
