@@ -12,6 +12,12 @@ const workAfter = memoizeWeakly((trial: Trial) => {
 export const nextTrialOf = (trial: Trial, choice: string): Trial =>
   runToCompletion(workAfter(trial).get(choice)!.wait())
 
-/** Computes one slice for each open choice, so that a slow one holds up no other. False when all are done. */
-export const prepareNextTrials = (trial: Trial): boolean =>
-  [...workAfter(trial).values()].map(work => work.advance()).includes(true)
+const unfinishedWorkAfter = memoizeWeakly((trial: Trial) => [...workAfter(trial).values()])
+
+/** Computes one slice. The choices take turns, so that a slow one holds up no other. False when all are done. */
+export const prepareNextTrials = (trial: Trial): boolean => {
+  const queue = unfinishedWorkAfter(trial)
+  const work = queue.shift()
+  if (work?.advance()) queue.push(work)
+  return work !== undefined
+}
