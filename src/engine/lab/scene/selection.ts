@@ -20,6 +20,9 @@ const isAboutReplacedSetup = ({ name, ops, key }: Finding, history: History, lab
 export const unscriptedSelectionOf = (lab: Lab, hasDeparted: boolean): Selection => ({
   ...AUTHORS_SELECTION,
   templateOf(fact, event, context) {
+    // The command that drops a message has told of its loss.
+    const isDrop = event.cause.type === 'act' && event.cause.kind === 'message-drop'
+    if (isDrop && context.story.entries.at(-1)?.index === event.index) return undefined
     const template = AUTHORS_SELECTION.templateOf(fact, event, context)
     if (!template || fact.type !== 'note') return template
     // Such a run goes on past the lab's deadline, after which a client's protocol may still retry.

@@ -45,10 +45,7 @@ export const isEmptyNote = (note: FactOf<'note'>, context: StoryContext): boolea
 
 /** What a lab's author has asked for: all for which the lab or a protocol has a sentence. */
 export const AUTHORS_SELECTION: Selection = {
-  templateOf(fact, { cause, index }, context) {
-    // The command that drops a message has told of its loss.
-    const isDrop = cause.type === 'act' && cause.kind === 'message-drop'
-    if (isDrop && context.story.entries.at(-1)?.index === index) return undefined
+  templateOf(fact, _event, context) {
     if (fact.type === 'forwarded') return context.templateFor('passes on', null)
     if (fact.type === 'note') return isEmptyNote(fact, context) ? undefined : context.templateFor(fact.text, fact.node)
     const op = operationOf(fact, context)
