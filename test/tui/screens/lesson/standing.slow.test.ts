@@ -144,7 +144,7 @@ it.each(['w d', 'd w'])('the keys "%s" lose the reply to Alice, whether or not i
 it.each([
   ['cap/cp-or-ap', 'k 1 k 2 p', "Alice's desk is dead"],
   ['cap/cp-or-ap', 'k 1 t', "Alice's desk is dead"],
-  ['cap/misconceptions', 'r w m n w', 'Cairo never shows the reply alone'],
+  ['cap/misconceptions', 'r w m n w', "Carol looked on Berlin before Bob's reply was there"],
 ])('in the puzzle of %s, the reason for the loss is still there after "%s"', (id, keys, reason) => {
   const trial = new Trial(bundledCourse).openPage(id, 'your-turn')
   for (const key of keys.split(' ')) trial.press(key).play()
