@@ -21,25 +21,26 @@ const isSolved = (progress: Progress, id: string): boolean => savedIncidentShare
 
 const TIP_WITH_ANSWER = 3
 
-/** A hard incident is marked as solved only if the learner found its cause and caused no needless harm. */
+/** Why a saved result is not marked as solved, in the nine characters that the list has room for. */
+export const incidentFlawOf = (shareText: string): string | null => {
+  const result = parseIncidentShareText(shareText)
+  if (result === null) return null
+  const ratio = result.scores ? result.scores.harm.own / Math.max(1, result.scores.harm.best) : 0
+  if (ratio >= LUCKY_HARM_RATIO) return `harm ×${ratio.toFixed(ratio < 9.95 ? 1 : 0)}`
+  if (!result.isCauseRight) return 'cause ✗'
+  return result.tipCount >= TIP_WITH_ANSWER ? `${TIP_WITH_ANSWER} tips` : null
+}
+
 const describeSolved = (
   progress: Progress,
   id: string,
   about: string,
 ): Pick<DescribedMenuEntry, 'suffix' | 'about'> => {
-  const result = parseIncidentShareText(savedIncidentShareText(progress, id) ?? '')
-  if (result?.scores === undefined) return { suffix: 'solved', about }
-  const { own, best } = result.scores.harm
-  const ratio = own / Math.max(1, best)
-  // The list has room for nine characters.
-  const flaws = [
-    ratio >= LUCKY_HARM_RATIO && `harm ×${ratio.toFixed(ratio < 9.95 ? 1 : 0)}`,
-    !result.isCauseRight && 'cause ✗',
-    result.tipCount >= TIP_WITH_ANSWER && `${TIP_WITH_ANSWER} tips`,
-  ]
+  const shareText = savedIncidentShareText(progress, id) ?? ''
+  const result = parseIncidentShareText(shareText)
   return {
-    suffix: flaws.find(Boolean) || 'solved',
-    about: `${about} Your first result: ${summariseIncidentResult(result)}.`,
+    suffix: incidentFlawOf(shareText) ?? 'solved',
+    about: result?.scores ? `${about} Your first result: ${summariseIncidentResult(result)}.` : about,
   }
 }
 
@@ -57,7 +58,7 @@ export const todayEntry = ({ progress, nowMs }: ScreenContext): DescribedMenuEnt
   const entry = { value: 'today', label: 'Incident of the day' }
   const date = localDateOf(nowMs)
   return isSolved(progress, date)
-    ? { ...entry, ...describeSolved(progress, date, 'You have solved it. There is a new one tomorrow.') }
+    ? { ...entry, ...describeSolved(progress, date, 'You have played it. There is a new one tomorrow.') }
     : { ...entry, about: `Everybody gets the same incident today. ${ABOUT_LEVELS[incidentOf(date).level]}` }
 }
 
@@ -71,13 +72,13 @@ export const incidentMenuEntries = (context: ScreenContext): DescribedMenuEntrie
       title: `Incident ${id} (${level})`,
     }
     if (isSolved(context.progress, id))
-      return { ...entry, ...describeSolved(context.progress, id, `You have solved it: ${cause.label}.`) }
+      return { ...entry, ...describeSolved(context.progress, id, `The cause was: ${cause.label}.`) }
     const day = solvedDays.get(causeKeyOf(incident))
     if (day)
       return {
         ...entry,
         suffix: 'seen',
-        about: `It has the same cause as the incident of ${day}, which you have solved.`,
+        about: `It has the same cause as the incident of ${day}, which you have played.`,
       }
     return { ...entry, about: ABOUT_LEVELS[level] }
   })
@@ -103,7 +104,7 @@ export const homeEntryForIncidents = ({ progress, nowMs }: ScreenContext): Descr
   suffix: describePractice(countSolvedIncidents(progress), INCIDENT_COUNT, 'solved'),
   about: `A shop is in trouble, and you are on call. ${
     isSolved(progress, localDateOf(nowMs))
-      ? 'You have solved the incident of the day.'
+      ? 'You have played the incident of the day.'
       : 'There is a new incident every day.'
   }`,
 })

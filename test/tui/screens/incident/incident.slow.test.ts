@@ -39,6 +39,17 @@ it('the lesson ticks an incident off once the db has been restarted, and not aft
   expect(text(trial.press('enter'))).toContain('Incident 1 ✓ solved')
 })
 
+it('a remedy that works for a wrong diagnosis is not marked as solved, in the lesson or in the list', () => {
+  const incident = incidentOf('1')
+  const wrong = incident.candidateCauses.findIndex(({ label }) => label.includes('partitioned')) + 1
+  const reboot = remediesFor(incident, incident.candidateCauses[wrong - 1]).indexOf('restart') + 1
+  const db = solution('1').split(' ').at(-2)
+  const trial = new Trial(bundledCourse).openPage('onward/game-day', 'your-first-shift').press('1')
+  trial.press(`enter ${wrong} ${reboot} ${db} enter`).play()
+  expect(text(trial.press('enter enter enter'))).toContain('Incident 1 fixed, cause ✗')
+  expect(text(trial.press('escape').choose('incidents'))).toMatch(/1 easy +\S.{10,25} +cause ✗/)
+})
+
 it('every explanation has room at 80x24, below the verdict', () => {
   expect(
     INCIDENT_CAUSES.filter(({ explanation }) => wrapText(fillDbPlaceholders(explanation, 'db1'), 30).length > 11),

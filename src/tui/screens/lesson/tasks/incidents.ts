@@ -1,19 +1,27 @@
 import type { TaskOf } from '../../../../course/play/task.ts'
-import { line } from '../../../terminal/line.ts'
-import { savedIncidentShareText } from '../../incident/incident-entries.ts'
+import { type Line, line } from '../../../terminal/line.ts'
+import { incidentFlawOf, savedIncidentShareText } from '../../incident/incident-entries.ts'
 import { type PageState, withTaskChanges } from '../page-state.ts'
 import { skipOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
 
 export interface IncidentsTask extends TaskOf<'incidents'> {
-  readonly solved: readonly string[]
+  /** The first result of each incident that is over, by id. */
+  readonly shareTexts: Readonly<Record<string, string | undefined>>
 }
 
-const isFinished = ({ task }: PageState<IncidentsTask>): boolean => task.incidents.every(id => task.solved.includes(id))
+const isFinished = ({ task }: PageState<IncidentsTask>): boolean =>
+  task.incidents.every(id => task.shareTexts[id] !== undefined)
+
+const describeIncident = (id: string, shareText: string | undefined): Line => {
+  if (shareText === undefined) return line(`Take incident ${id}`)
+  const flaw = incidentFlawOf(shareText)
+  return flaw === null ? line(`Incident ${id} ✓ solved`, 'ok') : line(`Incident ${id} fixed, ${flaw}`)
+}
 
 export const incidentsKind: TaskKind<IncidentsTask> = {
   start: (task, _, progress) => ({
     ...task,
-    solved: task.incidents.filter(id => savedIncidentShareText(progress, id) !== undefined),
+    shareTexts: Object.fromEntries(task.incidents.map(id => [id, savedIncidentShareText(progress, id)])),
   }),
   isFinished,
   enter: state =>
@@ -22,14 +30,12 @@ export const incidentsKind: TaskKind<IncidentsTask> = {
       : skipOnEnter({ label: 'skip them' }, 'An incident is still open. Press its number, or enter again to skip it.'),
   onKey: (state, { id }) => (state.task.incidents.includes(id) ? { state, incident: id } : null),
   onSaved(state, events) {
-    const solved = events.flatMap(event => (event.kind === 'incident-solved' ? event.incident : []))
-    return withTaskChanges(state, { solved: [...state.task.solved, ...solved] })
+    const shareTexts = { ...state.task.shareTexts }
+    for (const event of events) if (event.kind === 'incident-solved') shareTexts[event.incident] ??= event.result
+    return withTaskChanges(state, { shareTexts })
   },
   lines: ({ task }) =>
-    task.incidents.map(id => [
-      ...line(`${id} `, 'key'),
-      ...(task.solved.includes(id) ? line(`Incident ${id} ✓ solved`, 'ok') : line(`Take incident ${id}`)),
-    ]),
+    task.incidents.map(id => [...line(`${id} `, 'key'), ...describeIncident(id, task.shareTexts[id])]),
   keyHints: ({ task }, enter) => [{ key: task.incidents.join(' '), label: 'take an incident', isWayOn: true }, enter],
   options: ({ task }) => ({ id: 'incidents', digits: task.incidents.map(Number) }),
 }
