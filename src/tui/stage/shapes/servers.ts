@@ -53,6 +53,9 @@ const drawBox = (canvas: Canvas, server: ServerBox, x: number, width: number, th
   if (lost > 0) canvas.text(x + width - 1 - lostText.length, bottom, lostText, 'bad')
 }
 
+const balancerLabelOf = ({ balancer, isBalancerDown }: ServersShape): TintedLabel =>
+  isBalancerDown ? { ...DEAD, text: `${balancer.text}: ${DEAD.text}` } : balancer
+
 const drawWires = (canvas: Canvas, shape: ServersShape, middles: readonly number[], { glyph }: Theme): void => {
   const behind = middles.filter((_, index) => !shape.servers[index]!.isDirect)
   const [first = canvas.width >> 1, last = first] = [behind[0], behind.at(-1)]
@@ -67,8 +70,9 @@ const drawWires = (canvas: Canvas, shape: ServersShape, middles: readonly number
     canvas.text(first, 1, glyph.topLeft + glyph.horizontal.repeat(last - first - 1) + glyph.topRight, 'dim')
     for (const x of behind.slice(1, -1)) canvas.text(x, 1, glyph.teeDown, 'dim')
   }
-  const name = ` ${shape.balancer.text} `
-  centre(canvas, middle - (stringWidth(name) >> 1), stringWidth(name), 1, { ...shape.balancer, text: name })
+  const label = balancerLabelOf(shape)
+  const name = ` ${label.text} `
+  centre(canvas, middle - (stringWidth(name) >> 1), stringWidth(name), 1, { ...label, text: name })
   if (!shape.servers[0]?.isDirect) return
   if (middles[0]! >= start) canvas.text(middles[0]!, 0, glyph.teeDown, 'dim')
   canvas.text(middles[0]!, 1, glyph.vertical, 'dim')
@@ -127,8 +131,17 @@ const draw = (shape: ServersShape, width: number, height: number, theme: Theme):
   return canvas.lines()
 }
 
-const describe = ({ users, failedOnTheWay, delay, balancer, servers, dependency }: ServersShape): readonly string[] => [
+const describe = ({
+  users,
+  failedOnTheWay,
+  delay,
+  balancer,
+  isBalancerDown,
+  servers,
+  dependency,
+}: ServersShape): readonly string[] => [
   `From ${users.text} to ${balancer.text}${delay === undefined ? '' : `: ${delay}`}`,
+  ...(isBalancerDown ? [`${balancer.text}: ${DEAD.text}`] : []),
   ...(failedOnTheWay > 0 ? [`${failedOnTheWay} failed on the way`] : []),
   ...servers.map(server => {
     const facts = [

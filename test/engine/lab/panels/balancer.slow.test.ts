@@ -30,6 +30,14 @@ describe('the panel of a load balancer', () => {
     expect(text).toMatch(/100 served, +0 failed/)
   })
 
+  it('shows that the balancer is dead, until it is back', () => {
+    const session = run({ machines: 'three' }, 2500, 'crash(front)@1000 restart(front)@2000')
+    expect(draw(session).join('\n')).not.toContain('dead')
+    const earlier = session.seek({ us: 1_500_000 })
+    expect(draw(earlier).join('\n')).toContain('balancer: dead')
+    expect(read(earlier)).toContain('balancer: dead')
+  })
+
   it.each([1300, 2500, 3900])('counts a request to a dead server only once it has failed, at %i ms', ms => {
     const text = read(run({ machines: 'three' }, ms, 'k@1000'))
     expect(text).toContain(` ${/(\d+) lost/.exec(text)?.[1] ?? 0} failed`)

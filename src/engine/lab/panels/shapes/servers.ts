@@ -34,6 +34,7 @@ export interface ServersShape {
   /** The delay between the clients and the balancer, if it is worth showing. */
   readonly delay: string | undefined
   readonly balancer: TintedLabel
+  readonly isBalancerDown: boolean
   readonly servers: readonly ServerBox[]
   readonly dependency: DependencyBox | undefined
 }

@@ -79,6 +79,8 @@ const outcomeOf = ({ history, lab, clients, haveWorkloadsFinished }: RunView): G
   }
 }
 
+const isDown = (run: RunView, node: NodeId): boolean => run.faulty && run.status(node) === 'down'
+
 const nameOf = (node: NodeId, { lab }: RunView, { colourOf }: PanelPageContext): TintedLabel => ({
   text: nodeLabelOf(lab, node),
   tint: colourOf(node) ?? 'strong',
@@ -118,6 +120,7 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
             failedOnTheWay: state.failedOnTheWay,
             delay: delayText(run, balancer),
             balancer: nameOf(balancer, run, pageContext),
+            isBalancerDown: isDown(run, balancer),
             servers: boxes
               .filter(({ server }) => run.servers.includes(server))
               .map(({ server, lines }, index) => {
@@ -126,7 +129,7 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
                 return {
                   id: server,
                   name: nameOf(server, run, pageContext),
-                  isDown: run.faulty && run.status(server) === 'down',
+                  isDown: isDown(run, server),
                   // If the first server is no backend, now or by default, the clients must be calling it themselves.
                   isDirect: index === 0 && ![...backends, ...defaultBackends].includes(server),
                   isBackend: backends.includes(server),
