@@ -23,7 +23,7 @@ export default function raft(machine: Machine<Messages>) {
 
   machine.on('appendEntries', (request, leader) => {})
 
-  // From clients: put from the second stage on, append and get in the last.
+  // From clients: put from the second stage on, append and get from the fourth.
 
   machine.on('put', ({ key, value, client, seq }) => {
     throw machine.refuse('not-leader')

@@ -22,7 +22,7 @@ export const incidentCommand = defineCommand({
     if (id !== undefined && !isIncidentNumber(id))
       throw new UsageError(`there is no incident ${quoted(id)}; give a number from 1 to ${INCIDENT_COUNT}`)
     if (id !== undefined && sheet) return context.stdout.write(renderIncidentInstructorSheet(incidentOf(id)))
-    requireTerminal('incident', context)
+    requireTerminal('incident', context, `read one with netsplit incident ${id ?? 1} --sheet, which has the answer`)
     await context.showTutor({ kind: 'incident', id: id ?? null })
   },
 })

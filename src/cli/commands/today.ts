@@ -18,7 +18,7 @@ export const todayCommand = defineCommand({
         `there is no incident for ${quoted(date)}; give a real date from 2000 to 2999, such as 2027-01-31`,
       )
     if (sheet) return context.stdout.write(renderIncidentInstructorSheet(incidentOf(date)))
-    requireTerminal('today', context)
+    requireTerminal('today', context, 'read it with netsplit today --sheet, which has the answer')
     await context.showTutor({ kind: 'incident', id: date })
   },
 })

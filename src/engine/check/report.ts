@@ -78,6 +78,8 @@ const valuesReadBy = (op: Operation): readonly Json[] => {
 const isWrite = (op: Operation): boolean =>
   op.kind === 'txn' ? transactionAccessesOf(op).some(({ f }) => f === 'w') : !isRead(op)
 
+const FAILED_WRITE_HINT = '  If that write only timed out, record its outcome as unknown (:info), and not as failed.'
+
 /**
  * Suggests `--initial` if the whole counterexample is one read of a value that nobody wrote. Such a value is often the
  * initial value, which a history does not record.
@@ -97,7 +99,10 @@ const initialValueHint = ({ ops, clash }: ViolationEvidence): readonly string[] 
   // Without the quotes, the command line would parse the string "1" as a number.
   const quoted =
     read.kind !== 'get' && typeof valuesReadBy(read)[0] === 'string' && /^(?:-?[\d.]+|true|false|null)$/.test(value)
-  return [`  If ${value} is the initial value, check again with --initial ${quoted ? `'"${value}"'` : value}`]
+  return [
+    ...(ops.some(op => isWrite(op) && op.outcome === 'fail') ? [FAILED_WRITE_HINT] : []),
+    `  If ${value} is the initial value, check again with --initial ${quoted ? `'"${value}"'` : value}`,
+  ]
 }
 
 const verdictLines = (verdict: ConsistencyVerdict, { times }: CheckReport): readonly string[] => {

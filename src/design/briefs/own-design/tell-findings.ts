@@ -107,7 +107,7 @@ const tellCure = (
     advice: `Remedy: ${lowerFirst(says)}${atPrice}.${beyond}${alsoNeeded}${needs.map(need => ` ${need}`).join('')}${tellRest(rest)}${obstacle}`,
     difference,
     patch,
-    outcome: `Run on every day, this removes the finding${tellLength(rest)}, and ${losses.size > 0 || marker ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
+    outcome: `All days were run again with this change. It removes the finding${tellLength(rest)}, and ${losses.size > 0 || marker ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
   }
 }
 

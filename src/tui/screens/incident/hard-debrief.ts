@@ -80,7 +80,7 @@ const waysPage = (state: HardState): IncidentPage => {
     isGoodNews: verdict === 'best' || verdict === 'close',
     paragraphs: [
       tell('Your harm is', simulation),
-      ...(isBest ? [] : [tell('That of the best known way is', best)]),
+      ...(isBest ? [] : [tell('With the best known way, it is', best)]),
       remark,
     ],
     stage: rowsStage(columns => [

@@ -267,7 +267,7 @@ it('an optional step after a charge is left to the owner', () => {
 it('a job that swallows errors is made to fail, with a warning about providers without keys', () => {
   const own = smallDesign(`{ enqueue: jobs }, ${OPTIONAL_MAIL}`, 'every: confirmed, has: mail', NOTHING_SERVED)
   expect(findingOf(own, 'skipped-step').remedies[0].advice).toMatch(
-    /^Remedy: fail the job if the mail fails.*ignored by smtp, the mail can repeat.*better than a loss/,
+    /^Remedy: fail the job if the mail fails.*honoured by smtp, or the mail can repeat.*better than a loss/,
   )
 })
 

@@ -161,6 +161,12 @@ test('values that look alike are told apart in the explanation and in the start 
   expect(told(check(forms.edn(done('read', 'nil', '"1"'))))).toContain(`--initial '"1"'`)
 })
 
+test('a read of a failed write is told that a timeout is no failure, and a read of an unwritten value is not', () => {
+  const read = '1 :invoke :read nil\n1 :ok :read 1\n'
+  expect(told(check(`0 :invoke :write 1\n0 :fail :write 1\n${read}`))).toContain('as unknown (:info)')
+  expect(told(check(`0 :invoke :write 2\n0 :fail :write 2\n${read}`))).not.toContain(':info')
+})
+
 test('a start value that looks like another value is refused if some key has appends', () => {
   const entries = [...done('get', '[:b nil]', '[:b "1"]'), ...done('put', '[:b 1]')]
   const withAppend = forms.edn([...entries, ...done('append', '[:a "x"]')])

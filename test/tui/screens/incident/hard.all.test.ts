@@ -129,7 +129,7 @@ it('failing back at once gets no tick, and the debrief shows the safe way', () =
   expect(text(act(trial, 'fail-over'))).toMatch(/at a price.*This action has lost \d+ paid orders/s)
   nameTheCause(trial).press('enter enter enter')
   expect(trial.words).toMatch(
-    /There was a better way Your harm is 1\d\d: .* That of the best known way is 105: 35 bad requests and 7 lost/,
+    /There was a better way Your harm is 1\d\d: .* With the best known way, it is 105: 35 bad requests and 7 lost/,
   )
   expect(text(trial)).toMatch(/Wait and watch.*Fail over the database.*Your way/s)
 })
