@@ -42,6 +42,25 @@ it('every link between the documents leads to a file, and to a heading in it', (
   expect(broken).toEqual([])
 })
 
+const manual = ['README.md', ...readdirSync('docs', { recursive: true }).map(name => join('docs', name))]
+  .filter(name => name.endsWith('.md'))
+  .flatMap(file =>
+    readFileSync(file, 'utf8')
+      .split('\n')
+      .map(line => ({ file, line })),
+  )
+
+it('no command has a comment on its line, which zsh would pass on as arguments', () => {
+  expect(manual.filter(({ line }) => /^(\$ )?(netsplit|npm|npx|node|git|cd|mkdir|rm) [^`]* #/.test(line))).toEqual([])
+})
+
+it('a link to a lesson file that the package lacks says that it is in the repository', () => {
+  const shipped = JSON.parse(readFileSync('package.json', 'utf8')).files
+  const leavesPackage = line =>
+    [...line.matchAll(/\]\((?:\.\.\/)*(lessons\/[\w-]+)/g)].some(([, folder]) => !shipped.includes(folder))
+  expect(manual.filter(({ line }) => leavesPackage(line) && !line.includes('in the repository'))).toEqual([])
+})
+
 it('the changelog dates every release, and has no entry twice', () => {
   const changelog = readFileSync('CHANGELOG.md', 'utf8')
   expect(changelog.match(/^## (?!Unreleased$).*$(?!\n\nReleased on \d{4}-\d\d-\d\d\.)/gm)).toBeNull()

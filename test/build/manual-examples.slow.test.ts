@@ -9,7 +9,7 @@ import { environmentIn } from '../support/environment.ts'
 import { skipWithout } from '../support/platform.ts'
 import { sweepsAreWhole } from '../support/sample.ts'
 
-// A command line that does not exit with 0 says so in a comment: `netsplit check bad.edn   # exit code 1`.
+// A command exits with 0, unless it is the last one in a block such as `sh exit=1`.
 // A block `console` has lines of what the command before it prints, and a block `diff FILE` a remedy that it prints.
 
 type Example =
@@ -33,12 +33,12 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = { ID: 'pay-once', FILE: '
  */
 const NO_EXAMPLE = /^netsplit ((lesson|class|progress) )?\S+$|\b[A-Z]{2,}\b|notes --full/
 
-const commandOf = (line: string): Example => ({
+const commandOf = (line: string, exit = 0): Example => ({
   line: line
-    .replace(/( {2,}| #| >> ).*/, '')
+    .replace(/( {2,}| >> ).*/, '')
     .replace(/[[\]]/g, '')
     .replace(/(?<=[ /])[A-Z]+(?= |$)/g, word => PLACEHOLDERS[word] ?? word),
-  exit: Number(/#.*exit code (\d)/.exec(line)?.[1] ?? 0),
+  exit,
 })
 
 /** The files that a document tells the reader to save, and its commands, in order. */
@@ -48,8 +48,10 @@ const examplesIn = (document: string): readonly Example[] => {
   return found.flatMap(([, language, file, block, span]) => {
     if (span !== undefined) return NO_EXAMPLE.test(span) ? [] : [commandOf(span)]
     if (language === 'console' || language === 'diff') return [{ printed: block, ...(file && { mends: file }) }]
-    if (file) return [{ file, text: block }]
-    return block.split('\n').flatMap(line => (/^(netsplit|rm) /.test(line) ? commandOf(line) : []))
+    const exit = /^exit=(\d)$/.exec(file)?.[1]
+    if (file && exit === undefined) return [{ file, text: block }]
+    const lines = block.split('\n').filter(line => /^(netsplit|rm) /.test(line))
+    return lines.map((line, index) => commandOf(line, index === lines.length - 1 ? Number(exit ?? 0) : 0))
   })
 }
 
