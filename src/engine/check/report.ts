@@ -1,6 +1,7 @@
 import type { Json } from '../kernel/json.ts'
 import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
+import { explainAbortedRead } from './aborted-read.ts'
 import { replaceUnprintable, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle, type TimeFormat } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
 import { formatIgnoredEntryCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
@@ -100,7 +101,7 @@ const initialValueHint = ({ ops, clash }: ViolationEvidence): readonly string[] 
   const quoted =
     read.kind !== 'get' && typeof valuesReadBy(read)[0] === 'string' && /^(?:-?[\d.]+|true|false|null)$/.test(value)
   return [
-    ...(ops.some(op => isWrite(op) && op.outcome === 'fail') ? [FAILED_WRITE_HINT] : []),
+    ...(explainAbortedRead(read, ops) === undefined ? [] : [FAILED_WRITE_HINT]),
     `  If ${value} is the initial value, check again with --initial ${quoted ? `'"${value}"'` : value}`,
   ]
 }

@@ -381,6 +381,13 @@ describe('a first-time user', () => {
     expect(trial.choose('continue').press(SKIP_TWO_GOALS).screen.kind).toBe('way-on')
   })
 
+  test('who quits before that offer gets it after "Continue", and who quits after it does not', () => {
+    const resumed = keys => new Trial(course).withJournal(started().press(keys).journal).choose('continue')
+    expect(resumed('enter enter').press('enter enter').screen.kind).toBe('way-on')
+    const later = new Trial(course).withJournal(started().press(SKIP_TWO_GOALS).choose('course').journal)
+    expect(later.choose('continue').press('enter enter enter').screen.kind).toBe('lesson')
+  })
+
   test('who has found the home screen does not get that offer', () => {
     const trial = started().press('escape').choose('route essentials').press('enter enter enter')
     expect(trial.lesson.lesson.route).toBe('essentials')

@@ -27,4 +27,4 @@ export const casesToWatchOf = ({ results }: Trial): Trial['results'] => (results
 
 /** Why the keys that would show or change the whole run have to wait. Null unless the learner operates a machine. */
 export const whyRunIsHidden = (state: PageState): string | null =>
-  situationOnPage(state) && 'You know only what this machine knows. That key works after the verdict.'
+  situationOnPage(state) && 'You know only what this machine knows. Choose first, and then press that again.'
