@@ -33,7 +33,7 @@ it.each([
   ['bandwidth send-what-is-shown', 'crash(shop)@0', 'The phone waits: no answer'],
   ['bandwidth send-what-is-shown', 'items=all', 'The shop sends: 5 MB'],
   ['bandwidth photos-do-not-shrink', 'without(read(phone page)@0)', 'The phone waits: no request'],
-  ['reliable let-it-recover', 'breaker=off', 'Timed out: 46'],
+  ['reliable let-it-recover', 'breaker=off', 'In doubt: 46'],
   ['backoff will-backoff-help', 'crash(api)@0', 'Requests in 9 s: 256'],
   ['latency an-old-price', 'without(w@400)', 'The shop has: tea $3'],
   ['latency your-turn', 'crash(cdn)@10', 'Stale pages: none loaded'],
