@@ -34,6 +34,18 @@ describe('words agree with the picture', () => {
     expect(now.replaceAll('D', '·')).toBe(before)
   })
 
+  it('says that the shop is yours, and the CDN is not', () => {
+    const trial = new Trial(bundledCourse).openPage('fallacies/administrator', 'somebody-else-s-setting')
+    expect(screenOf(trial)).toMatch(/CDN ─.*shop ─.*\n.*theirs.*yours/)
+    expect(trial.words).toMatch(/your shop.*Play the CDN/)
+  })
+
+  it('does not claim that the gateway got an error when it got no answer', () => {
+    const trial = new Trial(bundledCourse).openPage('fallacies/reliable', 'be-the-gateway').play()
+    expect(screenOf(trial)).toMatch(/you got +no answer in time/)
+    expect(trial.words).toContain('If its three attempts fail, orders sends you an error.')
+  })
+
   it('names no address beside an expired DNS answer', () => {
     const screen = screenOf(played('fallacies/topology', 'your-turn', 'f space space space'))
     expect(screen).toMatch(/Shop +·+ expired.*Kiosk +·+ expired/s)
