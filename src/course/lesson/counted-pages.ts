@@ -19,7 +19,10 @@ export const pagesCountedForNumbering = ({ pages, isRenumbered }: Lesson): reado
 export const numberedPages = (lesson: Lesson): readonly Page[] => pagesCountedForNumbering(lesson).filter(hasOwnNumber)
 
 /** The 9 in "page 3 of 9". */
-export const displayedPageCount = (lesson: Lesson): number => mainPath(numberedPages(lesson)).length
+export const displayedPageCount = (lesson: Lesson): number => {
+  const pages = mainPath(numberedPages(lesson))
+  return lesson.hasListedPages ? pages.findLastIndex(({ skipped }) => !skipped) + 1 : pages.length
+}
 
 /** The 3 in "page 3 of 9" and in "2.3", or 0 for a page that is not counted. Optional pages follow the main path. */
 export const displayedPageNumber = (lesson: Lesson, page: Pick<Page, 'id'>): number => {
@@ -35,5 +38,5 @@ export const pagePosition = (lesson: Lesson, page: Page): PagePlace => {
   const [number, main] = [displayedPageNumber(lesson, page), displayedPageCount(lesson)]
   return page.optional
     ? { position: number - main, count: numberedPages(lesson).length - main }
-    : { position: number, count: main }
+    : { position: number, count: Math.max(number, main) }
 }

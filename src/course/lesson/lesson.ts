@@ -26,6 +26,8 @@ export interface Lesson extends FrontMatter {
   readonly pageShownSolved?: string
   /** Whether skipped pages are left out when the screen numbers the pages. Otherwise the numbers may have gaps. */
   readonly isRenumbered?: boolean
+  /** Whether a workshop file lists its pages. They keep their numbers, but the count ends at the last of them. */
+  readonly hasListedPages?: boolean
   /** Whether a workshop votes only once on each prediction, and solves each goal together with the leader. */
   readonly isQuick?: boolean
   /** The id of the route that selected this lesson's pages, if any. */

@@ -181,7 +181,7 @@ export const readWorkshop = (path: string, course: Course): ChosenCourse => {
       }
       return { ...page, skipped, ...lock }
     })
-    return { ...lesson, pages: inReadingOrder(pages) }
+    return { ...lesson, pages: inReadingOrder(pages), hasListedPages: wanted !== undefined }
   })
   const workshop: ChosenCourse = {
     ...courseWithOnlyLessons(course, title, chosen),

@@ -1,5 +1,5 @@
 import { lessonsAndChapters } from '../../../course/catalogue/course.ts'
-import { displayedPageCount, displayedPageNumber } from '../../../course/lesson/counted-pages.ts'
+import { displayedPageNumber } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
@@ -25,8 +25,8 @@ export interface GroupDifficulty {
 }
 
 const placeOf = (lesson: Lesson, page: LessonReport['pages'][number]): string => {
-  const number = displayedPageNumber(lesson, page)
-  return `${lesson.title}, page ${number}${number > displayedPageCount(lesson) ? ' (going deeper)' : ''}: ${page.title}`
+  const isOptional = lesson.pages.some(({ id, optional }) => optional && id === page.id)
+  return `${lesson.title}, page ${displayedPageNumber(lesson, page)}${isOptional ? ' (going deeper)' : ''}: ${page.title}`
 }
 
 const placeOfQuestion = (ownerId: string, questionId: string, course: ChosenCourse): string => {

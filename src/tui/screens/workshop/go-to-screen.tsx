@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { allLessons } from '../../../course/catalogue/course.ts'
+import { allLessons, type LessonSummary } from '../../../course/catalogue/course.ts'
 import { questionsPerSitting } from '../../../course/quiz/quiz-topic.ts'
 import { closingQuizOf } from '../../../course/workshop/closing-quiz.ts'
 import { blankLine, type Line } from '../../terminal/line.ts'
@@ -9,6 +9,10 @@ import { type Define, helpOfScreenWith, PAGE_VIEWPORT } from '../../widgets/scre
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { type GoToTransition, onGoToKey, placeOfTypedText } from './go-to.ts'
+
+/** If the numbers have gaps, only the last is sure to be that of a page which is shown. */
+const examplePageOf = ({ numberedPagePositions: { length }, mainPages, optionalPages }: LessonSummary): number =>
+  length > mainPages.length + optionalPages.length ? length : Math.min(5, length)
 
 /** Lets a workshop participant catch up with the others. The state is the text typed so far. */
 const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): ReactNode => {
@@ -35,7 +39,7 @@ const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): Re
       { text: sanitizeLine(title), style: index + 1 === selectedNumber ? 'strong' : 'plain' },
     ],
   )
-  const examplePage = Math.min(5, allLessons(course)[0]?.numberedPagePositions.length ?? 5)
+  const examplePage = lessons[0] ? examplePageOf(lessons[0]) : 5
   const listHeight = layoutOf(context.size).rows - 4
   return (
     <Screen

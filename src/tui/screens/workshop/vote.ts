@@ -10,11 +10,11 @@ import { answerPrediction, startPredictionRun } from '../lesson/tasks/prediction
 import { savedPredictionOptionIndex } from '../lesson/tasks/prediction-options.ts'
 import type { WorkshopFooter } from './workshop.ts'
 
-// In a workshop, a prediction is answered by peer instruction (Mazur, 1997): participants vote on their own, talk to a
-// neighbour, vote again, and only then see the run.
+// In a workshop, a prediction is answered by peer instruction (Mazur, 1997): each pair votes, talks to the next
+// pair, votes again, and only then sees the run.
 
 /**
- * Returns 0, 1 (voted alone) or 2 (voted again). Null if no vote is open: voting closes when the run starts, and
+ * Returns 0, 1 (voted once) or 2 (voted again). Null if no vote is open: voting closes when the run starts, and
  * outside a workshop it opens only when the learner presses `V`.
  */
 const roundsVoted = (task: TaskState, role: WorkshopRole): number | null =>
@@ -65,7 +65,7 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
   const holdUpHint = { key: 'V', label: 'hold it up' }
   const votedDigit = task.order.indexOf(task.chosenIndex ?? -1) + 1
   if (lesson.isQuick) {
-    const instruction = 'A quick vote: decide on your own. There is no second round.'
+    const instruction = 'A quick vote: agree with your partner. There is no second round.'
     if (role === 'instructor') return { instruction, keys: [{ key: 'space', label: 'play, after the vote' }] }
     if (rounds === 0) return { instruction, keys: [{ key: digits, label: 'vote', isAnswer: true }] }
     return {
@@ -75,14 +75,16 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
   }
   if (role === 'instructor')
     return {
-      instruction: 'Vote alone, talk to your neighbour, then vote again.',
+      instruction: 'Vote in pairs, talk to the next pair, then vote again.',
       keys: [{ key: 'space', label: 'play, after the second vote' }],
     }
+  const [decide, others] =
+    role === 'alone' ? ['decide on your own', 'your neighbour'] : ['agree with your partner', 'the next pair']
   if (rounds === 0)
-    return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote', isAnswer: true }] }
+    return { instruction: `First vote: ${decide}.`, keys: [{ key: digits, label: 'vote', isAnswer: true }] }
   return rounds === 1
     ? {
-        instruction: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,
+        instruction: `You voted ${votedDigit}. Hold it up, then talk to ${others}.`,
         keys: [holdUpHint, { key: digits, label: 'vote again', isWayOn: true }],
       }
     : {

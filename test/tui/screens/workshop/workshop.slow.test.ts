@@ -154,6 +154,30 @@ describe('in the room', () => {
     expect(screen(trial)).not.toContain('Press d')
   })
 
+  it.each([
+    ['alice-pays, be-the-shop, a-slow-answer', '●○○  1/3'],
+    ['a-slow-answer', '●●●  3/3'],
+  ])('with the pages %s, the counter and @ end at the last of them', (pages, counter) => {
+    const trial = at(undefined, 'participant', workshop(`pages: [${pages}]`, LESSON, bundledCourse))
+    expect(trial.rows[0]).toContain(counter)
+    expect(screen(trial.press('@'))).toContain('type 1.3 and')
+    expect(screen(trial.press('1 . 5 enter'))).toContain('Lesson 1 has pages 1 to 3.')
+    expect(screen(trial.press('1 . 3 enter'))).toContain('A slow answer')
+  })
+
+  it('the example of @ is a page that the workshop file has', () => {
+    const trial = at(undefined, 'participant', workshop('pages: [alice-pays, your-turn]', LESSON, bundledCourse))
+    const [, page] = /type 1\.(\d) and/.exec(screen(trial.press('@')))
+    expect(trial.press(`1 . ${page} enter`).rows[0]).toContain(` ${page}/${page}`)
+  })
+
+  it('the screens ask each pair for one vote, as the handout does', async () => {
+    expect((await command('teach', LESSON, '--only', 'handout')).out).toMatch(/agree\s+on\s+an\s+answer/)
+    expect(screen(at(5))).toContain('First vote: agree with your partner.')
+    expect(screen(at(5).press('1'))).toContain('talk to the next pair')
+    expect(screen(at(5, 'instructor'))).toContain('Vote in pairs, talk to the next pair')
+  })
+
   it('a workshop file chooses and locks pages', () => {
     const course = workshop('pages: [3, 7], locked: [7]')
     const trial = at(undefined, 'participant', course).press('backspace')
