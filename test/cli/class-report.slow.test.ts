@@ -68,7 +68,7 @@ it.each([LESSON, 'start:1c'])('in %s, only those who reach every goal have finis
     endedWithOpenGoals: only('jumps', 'turns'),
   })
   expect(lessons[0].pages[0].skippedGoal).toEqual(only('jumps', 'turns'))
-  expect(text).toContain('Got to the end without reaching every goal: 2 (jumps, turns).')
+  expect(text).toContain('Got to the last page without reaching every goal: 2 (jumps, turns).')
 })
 
 it.each([[[]], [['--about', 'essentials']]])(

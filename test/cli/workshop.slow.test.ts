@@ -46,6 +46,28 @@ describe('a workshop file', () => {
     )
   })
 
+  it('has a plan that says where the others find their command', async () => {
+    expect(await printed('teach', workshop('{ exercise: pay-once }'), '--only', 'plan')).toContain(
+      'Everybody else runs the command at the top of the handout.',
+    )
+  })
+
+  it('sends people from an exercise to the next activity only if there is one', async () => {
+    const name = workshop('{ exercise: pay-once, minutes: 5 }, { exercise: register, minutes: 5 }')
+    expect(await printed('teach', name, '--minutes', '35', '--only', 'notes')).toMatch(
+      /not finished press @ and type the number of the next activity\..*not finished press q\./,
+    )
+    const single = workshop('{ exercise: pay-once, minutes: 5 }')
+    expect(await printed('teach', single, '--minutes', '25', '--only', 'handout')).toContain('an exercise, press q,')
+  })
+
+  it('has notes that do not call a switch a key', async () => {
+    const name = workshop('{ lesson: fallacies/reliable, pages: [charge-her-once] }')
+    expect(await printed('teach', name, '--minutes', '15', '--only', 'notes')).toMatch(
+      /under "Explain".* Switch Demonstrate it with the switch "idempotency key"\. Explain /,
+    )
+  })
+
   it('may have only exercises', async () => {
     const name = workshop('{ exercise: pay-once }')
     expect((await resolveLearnTarget({ name }, bundledCourse)).course.index.tracks).toEqual([])

@@ -42,7 +42,7 @@ const HOW_TO_VOTE =
 const HOW_TO_REVEAL = 'Then you all press space, and the run shows the answer.'
 
 const GUIDANCE_BY_ACTIVITY = {
-  read: 'Call out the page number, and read the text out. If the page has stops, space goes from one to the next.',
+  read: 'Call out the page number, read the text out, and add what is under "Explain". If the page has a "Stop", space plays the run up to it.',
   goal: `Say who has the keyboard, and let the pairs try. Go to those who show HELP. When most show DONE, press tab, and let one pair dictate their keys. ${HOW_TO_SOLVE}`,
   'quick goal': `Say who has the keyboard, and give the pairs the page's time. Halfway, remind them that t gives tips. Solve it on the projector only if most are stuck. ${HOW_TO_SOLVE}`,
   vote: `${HOW_TO_VOTE} Do not reveal the answer. Say: "Talk to the next pair, and try to convince them." After a minute or two they press a number again and hold it up with V. ${HOW_TO_REVEAL} Step back with the arrow keys, and ask which step decided it.`,
@@ -109,7 +109,7 @@ const lockNotes = ({ unlockCode }: Page, previous: Page | undefined): readonly I
     ? [
         [
           'Locked',
-          `The code is ${unlockCode}. Call it out when everybody has arrived, and again for anybody who joins later.`,
+          `The code is ${unlockCode}. The projector shows it, so open this page when everybody has arrived. Call it out for anybody who joins later.`,
         ],
       ]
     : []
@@ -197,7 +197,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
           howToOpen(activity.exercise.id),
           [
             'Move on',
-            `When the time is up, pairs who have not finished press ${keyToLeaveExercise(workshop)}. Their files are kept.`,
+            `When the time is up, pairs who have not finished press ${keyToLeaveExercise(workshop, activity)}. Their files are kept.`,
           ],
           ...instructorNotesForExercise(activity.exercise),
         ),
@@ -305,7 +305,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       ),
       projectorCommand(workshop),
       wrapParagraph(
-        `Tab cycles through the text, picture, map and timeline. Each pair turns its own pages. Enter shows any text, move or run that has not been seen, and skips ahead while a run plays. Only then does it turn the page. The bottom row says what it will do next. Backspace goes back a page.`,
+        `Tab switches between views such as text, picture, map and timeline. Each pair turns its own pages. Enter shows any text, move or run that has not been seen, and skips ahead while a run plays. Only then does it turn the page. The bottom row says what it will do next. Backspace goes back a page.`,
       ),
     ].join('\n'),
     [

@@ -201,7 +201,9 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
       wrapParagraph(`Beforehand, everybody installs netsplit${warmUp}.`),
       'On the projector:',
       projectorCommand(workshop),
-      ...(workshop.handedOutFiles.length === 0 ? ['Everybody else:', participantCommand(workshop)] : []),
+      ...(workshop.handedOutFiles.length === 0
+        ? ['Everybody else:', participantCommand(workshop)]
+        : ['Everybody else runs the command at the top of the handout.']),
     ].join('\n'),
     rows.join('\n'),
     wrapParagraph(

@@ -100,11 +100,15 @@ export const activityTitle = (activity: WorkshopActivity): string => {
   }
 }
 
-/** Only a named plan knows which activity follows an exercise. */
-export const keyToLeaveExercise = ({ learnArgument }: WorkshopContext): string =>
-  splitOffSelectionSuffix(learnArgument.replaceAll('"', '')).selection === undefined
-    ? '@ and type the number of the next activity'
-    : '>'
+/** Only a named plan knows which activity follows an exercise. The default `exercise` is the plan's first. */
+export const keyToLeaveExercise = (
+  { learnArgument, plan: { schedule } }: WorkshopContext,
+  exercise = schedule.find(({ kind }) => kind === 'exercise')!,
+): string => {
+  if (splitOffSelectionSuffix(learnArgument.replaceAll('"', '')).selection !== undefined) return '>'
+  const hasNext = schedule.slice(schedule.indexOf(exercise) + 1).some(formatGoToDestination)
+  return hasNext ? '@ and type the number of the next activity' : 'q'
+}
 
 /** The questions for a design review on what the plan teaches. */
 export const reviewQuestionsOf = ({ plan, ideasIn }: WorkshopContext): readonly string[] => {
