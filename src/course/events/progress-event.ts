@@ -68,6 +68,8 @@ export type NewProgressEvent =
    * pass.
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
+  /** Recorded only in a workshop, so that somebody who rejoins is back in the exercise. */
+  | { readonly kind: 'exercise-opened'; readonly exercise: string }
   /** `round` is the id of a round of the brief, and `choices` is the design, as `netsplit design --set` takes it. */
   | {
       readonly kind: 'design-tried'
@@ -117,6 +119,8 @@ export type NewProgressEvent =
       /** Whether the page was in an excerpt (`Lesson.isExcerpt`). If so, the full lesson does not resume at `page`. */
       readonly excerpt?: boolean
       readonly route?: string
+      /** Set if the learner has just opened a workshop's lock on this page. */
+      readonly unlockCode?: string
     }
 
 export type ProgressEventMetadata = {
@@ -201,6 +205,7 @@ const FIELD_CHECKS: ChecksByKind = {
     watched: value => value === undefined || isBoolean(value),
   },
   'exercise-judged': { exercise: isText, rule: value => value === null || isText(value) },
+  'exercise-opened': { exercise: isText },
   'design-tried': { brief: isText, round: isText, choices: isText, passed: isBoolean },
   'design-changed': {
     brief: isText,
@@ -227,6 +232,7 @@ const FIELD_CHECKS: ChecksByKind = {
     page: isText,
     excerpt: value => value === undefined || isBoolean(value),
     route: value => value === undefined || isText(value),
+    unlockCode: value => value === undefined || isText(value),
   },
 }
 

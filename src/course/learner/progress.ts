@@ -220,6 +220,7 @@ type LessonEvent = Extract<ProgressEvent, { lesson: string }>
 
 const KINDS_WITHOUT_LESSON: ReadonlySet<string> = new Set<Exclude<ProgressEvent, LessonEvent>['kind']>([
   'exercise-judged',
+  'exercise-opened',
   'design-tried',
   'design-changed',
   'route-chosen',

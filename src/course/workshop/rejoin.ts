@@ -1,4 +1,4 @@
-import { allLessons, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
+import { allLessons, isLessonOrChapter, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import type { ProgressEvent } from '../events/progress-event.ts'
 import { mainPath } from '../lesson/main-path.ts'
@@ -18,6 +18,12 @@ export type WorkshopPlace =
   | { readonly kind: 'exercise'; readonly id: string }
   | { readonly kind: 'closing-quiz'; readonly topic: QuizTopic }
   | { readonly kind: 'cases'; readonly questionRefs: readonly QuestionRef[] }
+
+/** The codes of the locks that somebody has opened in the lessons of `course`, however long ago. */
+export const unlockCodesEntered = ({ index }: Course, events: readonly ProgressEvent[]): readonly string[] =>
+  events.flatMap(event =>
+    event.kind === 'position' && event.unlockCode && isLessonOrChapter(index, event.lesson) ? event.unlockCode : [],
+  )
 
 /** Undefined unless the answer was given in the workshop's quiz, or to one of its cases. */
 const placeOfAnswer = (
@@ -46,17 +52,17 @@ export const placeToRejoin = (
   )
   const last = events.findLast(event => {
     if (event.kind === 'answered') return placeOfAnswer(course, event) !== undefined
-    if (event.kind === 'exercise-judged') return exerciseIds.includes(event.exercise)
+    if ('exercise' in event) return exerciseIds.includes(event.exercise)
     return (event.kind === 'position' || event.kind === 'page-read') && lessonIds.includes(event.lesson)
   })
   if (last === undefined || isFromAnotherOccasion(last, nowMs)) return undefined
   if (last.kind === 'answered') return placeOfAnswer(course, last)
-  if (last.kind === 'exercise-judged') return { kind: 'exercise', id: last.exercise }
+  if ('exercise' in last) return { kind: 'exercise', id: last.exercise }
   if (last.kind !== 'position' && last.kind !== 'page-read') return undefined
   const { pages } = course.lesson(last.lesson)
   const page = pages.find(({ id }) => id === last.page)
   if (page === undefined || page.skipped) return undefined
-  // Opening an exercise or the quiz leaves no event, but a named plan leads into it from the last page of its lesson.
+  // A named plan leads from the last page of a lesson into its exercise or the quiz. Opening the quiz leaves no event.
   const hasLeftLesson = last.kind === 'page-read' && page === mainPath(pages).findLast(({ skipped }) => !skipped)
   const exercise = hasLeftLesson && isWorkshopSelection && exercises.find(({ after }) => after === last.lesson)
   if (exercise) return { kind: 'exercise', id: exercise.id }

@@ -64,6 +64,13 @@ export type AppMessage =
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionPromptState }
   /** Sent when the judge starts on a saved version of the file, and whenever its verdict changes. */
   | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
+  | {
+      readonly type: 'exercise-opened'
+      readonly judgingSetup: JudgingSetup
+      readonly notice?: string
+      /** Whether the learner named the solution file on the command line. */
+      readonly hasExplicitPath?: boolean
+    }
   | { readonly type: 'notice'; readonly sentence: string | null }
 
 /** The result of work in the background, which changes the model and causes no further effect. */
@@ -80,13 +87,6 @@ export type BackgroundMessage =
       readonly course: CourseIndex
       readonly labs: readonly SandboxMenuLab[]
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
-    }
-  | {
-      readonly type: 'exercise-opened'
-      readonly judgingSetup: JudgingSetup
-      readonly notice?: string
-      /** Whether the learner named the solution file on the command line. */
-      readonly hasExplicitPath?: boolean
     }
   /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
   | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: JudgedRecording }

@@ -103,7 +103,7 @@ const onCourseChanged = (model: AppModel, { course, labs, lessons }: AppMessageO
 }
 
 /** The next exercise of a project replaces the screen of the previous one. */
-const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opened'>): AppModel => {
+export const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opened'>): AppUpdateResult => {
   const { judgingSetup, hasExplicitPath } = message
   const { id, continues: previousExercise } = judgingSetup.exercise
   // A project's next exercise starts from the learner's file for the previous one. That no longer holds if they have
@@ -112,7 +112,12 @@ const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opene
   const inheritsPreviousFile = previousExercise !== undefined && !hasExplicitPath && !wasAttempted
   const state = initialExerciseState(judgingSetup, inheritsPreviousFile)
   const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
-  return show({ ...model, notice: message.notice || model.notice }, { kind: 'exercise', state })
+  return [
+    show({ ...model, notice: message.notice || model.notice }, { kind: 'exercise', state }),
+    model.workshop.role === 'participant'
+      ? [{ type: 'record', events: [{ kind: 'exercise-opened', exercise: id }] }]
+      : [],
+  ]
 }
 
 export const onJudgingProgress = (
@@ -156,8 +161,6 @@ export const onBackgroundMessage = (model: AppModel, message: BackgroundMessage)
       return onSweepProgress(model, message)
     case 'course-changed':
       return onCourseChanged(model, message)
-    case 'exercise-opened':
-      return onExerciseOpened(model, message)
     case 'exercise-replayed':
       return updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, message.text, message.replay))
   }

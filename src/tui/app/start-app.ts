@@ -14,7 +14,7 @@ import { loadSavedProgress, type SavedProgress } from '../../course/progress/sav
 import { readUserSettings, type UserSettings } from '../../course/progress/settings.ts'
 import { allQuizTopicIds, findTopic, hasQuestions } from '../../course/quiz/quiz-topic.ts'
 import type { RoutePageRef } from '../../course/route/route.ts'
-import { placeToRejoin, type WorkshopPlace } from '../../course/workshop/rejoin.ts'
+import { placeToRejoin, unlockCodesEntered, type WorkshopPlace } from '../../course/workshop/rejoin.ts'
 import { CASES_TOPIC } from '../../course/workshop/stand-in-cases.ts'
 import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
 import type { SavedDesign } from '../../design/briefs/own-design/watch-design.ts'
@@ -37,7 +37,7 @@ import type { ExerciseLaunchOptions } from './effects/exercise-launch-options.ts
 import { loadMistakes, loadQuestionInSlices, loadTrackRecap } from './effects/load-question.ts'
 import { createDiskPersistence, createInMemoryPersistence } from './effects/persistence.ts'
 import { withCountsPending } from './home-cursor.ts'
-import { type AppModel, createAppModel, pushScreen, withWorkshopRole } from './model.ts'
+import { type AppModel, createAppModel, pushScreen, withWorkshopChanges, withWorkshopRole } from './model.ts'
 import {
   openDesigns,
   openFullQuiz,
@@ -122,9 +122,13 @@ export const startApp = async (
     store ??= new ProgressStore({ directory, stored: saved.journal(), course })
     return store
   }
+  const records = start.role === 'participant' && !isFresh ? saved.journal().events : []
+  const events = convertEvents(toSortedProgressEvents(records, Date.now()), course)
   const [model, effects] = openStartScreen(
-    withWorkshopRole(home, start.role ?? 'alone', start.joinCommand),
-    placeOf(start, course, saved),
+    withWorkshopChanges(withWorkshopRole(home, start.role ?? 'alone', start.joinCommand), {
+      acceptedUnlockCodes: unlockCodesEntered(course, events),
+    }),
+    (start.rejoins && placeToRejoin(course, events, Date.now())) || start,
   )
   const persistence = isFresh ? createInMemoryPersistence() : createDiskPersistence(openStore, directory)
   const folderToCache = saved.isLong ? directory : null
@@ -234,16 +238,6 @@ const openQuizByTopicId = (model: AppModel, id: string | null, all = false): App
   if (!hasQuestions(topic))
     return [{ ...model, notice: `${topic.id === 'everything' ? 'This course' : `"${topic.title}"`} has no quiz.` }, []]
   return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
-}
-
-const placeOf = (
-  start: AppStartOptions,
-  course: Course,
-  { journal }: SavedProgress,
-): AppStartOptions | WorkshopPlace => {
-  if (!start.rejoins || start.fresh) return start
-  const events = convertEvents(toSortedProgressEvents(journal().events, Date.now()), course)
-  return placeToRejoin(course, events, Date.now()) ?? start
 }
 
 const openStartScreen = (home: AppModel, start: AppStartOptions | WorkshopPlace): AppUpdateResult => {

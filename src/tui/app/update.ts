@@ -19,7 +19,7 @@ import { keyActionOf, type PressedKey } from '../widgets/keymap.ts'
 import { isSameJsonIncludingKeyOrder } from '../widgets/same-json.ts'
 import { isShortPane, layoutOf } from '../widgets/screen/layout.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
-import { onBackgroundMessage, onJudgingProgress, onProgressSaved } from './background-messages.ts'
+import { onBackgroundMessage, onExerciseOpened, onJudgingProgress, onProgressSaved } from './background-messages.ts'
 import { isTooSmall, keyScopesOf, pendingSearchOf, pressedKeyOf, viewportOf } from './current-screen.ts'
 import { goBack } from './go-back.ts'
 import { helpOf } from './help-of.ts'
@@ -181,6 +181,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return [openBrief(model, message.brief), []]
     case 'existing-solution-found':
       return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
+    case 'exercise-opened':
+      return onExerciseOpened(model, message)
     case 'judging-progress':
       return onJudgingProgress(model, message)
     case 'notice':

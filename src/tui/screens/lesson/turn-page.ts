@@ -26,7 +26,7 @@ const pageToRejoinMainPath = (state: LessonState, delta: 1 | -1, progress: Progr
 }
 
 /** Once this event is saved, the lesson resumes on the current page. */
-export const progressEventForCurrentPage = (state: LessonState): NewProgressEvent => ({
+export const progressEventForCurrentPage = (state: LessonState): Extract<NewProgressEvent, { kind: 'position' }> => ({
   kind: 'position',
   lesson: state.lesson.id,
   page: currentPageOf(state).id,

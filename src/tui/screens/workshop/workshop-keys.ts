@@ -6,14 +6,21 @@ import {
   textAfterErasing,
 } from '../../widgets/prose/text-field.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import type { WorkshopState } from '../../widgets/workshop-state.ts'
 import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTaskChanges } from '../lesson/page-state.ts'
 import { chosenOptionOf } from '../lesson/tasks/prediction-options.ts'
-import { turnPage } from '../lesson/turn-page.ts'
+import { progressEventForCurrentPage, turnPage } from '../lesson/turn-page.ts'
 import { onInstructorQuestionKey } from './projector.ts'
 import { onVoteKey } from './vote.ts'
 import { requiredUnlockCode, unlocksCurrentPage } from './workshop.ts'
+
+const unlock = (state: LessonState, code: string, { acceptedUnlockCodes }: WorkshopState): LessonScreenTransition => ({
+  state,
+  workshop: { acceptedUnlockCodes: [...acceptedUnlockCodes, code], typedUnlockDigits: '' },
+  events: [{ ...progressEventForCurrentPage(state), unlockCode: code }],
+})
 
 const onLockedPageKey = (
   state: LessonState,
@@ -21,7 +28,7 @@ const onLockedPageKey = (
   code: string,
   { workshop, progress }: ScreenContext,
 ): LessonScreenTransition | null => {
-  const { role, acceptedUnlockCodes, typedUnlockDigits } = workshop
+  const { role, typedUnlockDigits } = workshop
   if (action === 'leave') return null
   if (id === BACK_FROM_FIELD_KEY) return { ...turnPage(state, -1, progress), workshop: { typedUnlockDigits: '' } }
   // The instructor types no code, so their backspace has nothing to erase.
@@ -31,7 +38,7 @@ const onLockedPageKey = (
   if (isErasingKey(id)) return { state, workshop: { typedUnlockDigits: textAfterErasing(typedUnlockDigits, id) } }
   const digits = /^\d$/.test(id) ? typedUnlockDigits + id : typedUnlockDigits
   if (unlocksCurrentPage(state, digits) || (role === 'instructor' && action === 'next'))
-    return { state, workshop: { acceptedUnlockCodes: [...acceptedUnlockCodes, code], typedUnlockDigits: '' } }
+    return unlock(state, code, workshop)
   if (digits.length < code.length) return { state, workshop: { typedUnlockDigits: digits } }
   return { state, workshop: { typedUnlockDigits: '' }, notice: `${digits} is not the code. Try again.` }
 }
@@ -44,11 +51,7 @@ export const pasteUnlockCode = (
   const code = requiredUnlockCode(state, workshop)
   if (code === null) return { state }
   return unlocksCurrentPage(state, text.replace(/\D/g, ''))
-    ? {
-        state,
-        workshop: { acceptedUnlockCodes: [...workshop.acceptedUnlockCodes, code], typedUnlockDigits: '' },
-        notice: null,
-      }
+    ? { ...unlock(state, code, workshop), notice: null }
     : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
