@@ -3,6 +3,7 @@ import { cliCommands, commandGroups } from '../../src/cli/command-list.ts'
 import { globalOptions, type OptionSpecs } from '../../src/cli/options.ts'
 import { SETTINGS_SCHEMA, type SettingSchemas } from '../../src/course/progress/settings.ts'
 import { groupBy } from '../../src/engine/kernel/group-by.ts'
+import { ContentError } from '../../src/files/content-error.ts'
 import { formatKeyboardKey, type KeyScope, keymap } from '../../src/tui/widgets/keymap.ts'
 import { code, either, type Parts, paragraphs, table } from './markdown.ts'
 
@@ -66,15 +67,24 @@ const settingRows = (schemas: SettingSchemas, prefix = ''): readonly (readonly s
       : [[code(prefix + name), description, otherwise.invalid.rule, usual === undefined ? '' : code(String(usual))]],
   )
 
-/** The index links to every command, so the test of the links fails if the page lacks the part of one. */
-export const COMMAND_PARTS: Parts = {
-  'command index': () =>
-    table(
-      ['group', 'command', 'what it does'],
-      commandGroups.flatMap(({ title, commands }) =>
-        commands.map(({ name, describe }, index) => [index === 0 ? title : '', `[${code(name)}](#${name})`, describe]),
-      ),
+/** Throws if `page` has no section for one of the commands, because its link would lead nowhere. */
+const commandIndex = (page: string): string => {
+  const missing = cliCommands.find(({ name }) => !page.includes(`<!-- netsplit ${name} -->`))
+  if (missing !== undefined)
+    throw new ContentError(
+      { file: 'docs/reference/commands.md' },
+      `there is no section for "${missing.name}"; add the lines "<!-- netsplit ${missing.name} -->" and "<!-- end -->" where it belongs`,
+    )
+  return table(
+    ['group', 'command', 'what it does'],
+    commandGroups.flatMap(({ title, commands }) =>
+      commands.map(({ name, describe }, index) => [index === 0 ? title : '', `[${code(name)}](#${name})`, describe]),
     ),
+  )
+}
+
+export const COMMAND_PARTS: Parts = {
+  'command index': commandIndex,
   ...Object.fromEntries(cliCommands.map(command => [`netsplit ${command.name}`, () => commandSection(command)])),
   'global options': () => argumentList(globalOptions, '--').join('\n'),
   keymap: () =>

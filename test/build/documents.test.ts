@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
+import { COMMAND_PARTS } from '../../build/docs/command-parts.ts'
 import { documents } from '../../build/docs/documents.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
@@ -11,6 +12,11 @@ it.each(Object.entries(documents))(
     expect(isUpToDate, `${file} is out of date; "npm run docs" renews it`).toBe(true)
   },
 )
+
+it('a command without a section is refused, with the lines to add', () => {
+  const page = readFileSync('docs/reference/commands.md', 'utf8').replace('<!-- netsplit quiz -->', '')
+  expect(() => COMMAND_PARTS['command index'](page)).toThrow(/no section for "quiz".*<!-- netsplit quiz -->/s)
+})
 
 it.each(['docs/reference/protocols.md', 'docs/reference/conditions.md'])(
   '%s prints sentences, and not their templates',
