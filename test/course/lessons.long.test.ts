@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { sizeProblems } from '../../build/lesson-size/measure.ts'
+import { minutesOfMainPath, sizeProblems } from '../../build/lesson-size/measure.ts'
 import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { lostTextWarnings } from '../../src/course/authoring/warnings/lost-text.ts'
 import { allChapters, allLessons, lessonsAndChapters } from '../../src/course/catalogue/course.ts'
@@ -129,6 +129,7 @@ it('YAML cuts no text of the course short', () => {
 it('the lesson template passes lesson check without errors or warnings', () => {
   const checks = loadCoursePartsForLessonCheck('lessons/template', bundledCourse).map(part => part.check())
   expect(checks).toMatchObject([{ lesson: { id: 'my-lessons/first-steps' }, errors: [], warnings: [] }])
+  expect(checks[0].lesson.minutes).toBe(minutesOfMainPath(checks[0].lesson))
 })
 
 describe('the course', () => {
