@@ -133,6 +133,41 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   })
 })
 
+/** By track and minutes, the lessons that a plan has besides those of the shorter plans. */
+const HANDED_OUT = {
+  start: { 60: 'one-click why-distribute' },
+  cap: { 60: 'consistency availability partition-tolerance', 90: 'cp-or-ap', 120: 'the-ca-myth misconceptions' },
+  pacelc: { 60: 'latency-or-consistency four-quadrants why-it-matters' },
+  base: {
+    60: 'basically-available soft-state eventual-consistency',
+    120: 'conflict-resolution acid-or-base',
+    180: 'tunable-consistency',
+  },
+  challenges: {
+    60: 'unreliable-network physical-clocks logical-clocks',
+    120: 'crashed-or-slow non-determinism',
+    180: 'containing-failure debugging releasing-safely',
+  },
+  failures: {
+    60: 'symmetric-partition asymmetric-partition crash',
+    90: 'omission',
+    120: 'timing',
+    180: 'too-late byzantine proof-of-work',
+  },
+  fallacies: { 60: 'reliable latency bandwidth', 90: 'secure topology administrator transport-cost homogeneous' },
+  scaling: { 60: 'sharding caching queues' },
+  onward: { 60: 'raft transactions game-day' },
+}
+
+it.each(Object.entries(HANDED_OUT))('the plans of %s keep their lessons', (id, added) => {
+  for (const minutes of Object.keys(index.tracks.find(track => track.id === id).plans).map(Number)) {
+    const expected = Object.entries(added).flatMap(([from, names]) => (Number(from) <= minutes ? names.split(' ') : []))
+    const planned = ofKind(plan(id, minutes).schedule, 'lesson').map(({ lesson }) => lesson.id.split('/')[1])
+    const remedy = `"plans" in lessons/course.yaml count lessons by position, so renumber the plan of ${minutes} minutes`
+    expect(planned.sort(), remedy).toEqual(expected.sort())
+  }
+})
+
 it('only exercises for which a core has been written follow a shortened lesson', () => {
   // A lesson may be shortened in only a narrow range of lengths.
   const lengths = [...LENGTHS, ...Array.from({ length: 60 }, (_, at) => 30 + at)]
