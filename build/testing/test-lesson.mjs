@@ -1,5 +1,5 @@
 // `npm run test:lesson TRACK/NAME` runs the tests that hold one lesson to the rules of the course.
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { startVitest } from 'vitest/node'
 
 const [lessonId] = process.argv.slice(2)
@@ -8,11 +8,26 @@ if (lessonId === undefined || !existsSync(`lessons/${lessonId}/lesson.md`)) {
   process.exit(2)
 }
 
+const isReleased = readdirSync('test/released')
+  .map(release => `test/released/${release}/lessons.json`)
+  .some(file => existsSync(file) && Object.hasOwn(JSON.parse(readFileSync(file, 'utf8')), lessonId))
+
 /** The tests to run, by their file and a part of their title or their group's title. Every row must match a test. */
 const CHECKS = [
   { file: 'test/course/lessons.long.test.ts', title: lessonId },
   { file: 'test/course/lessons.long.test.ts', title: 'the course' },
-  { file: 'test/compatibility/inventory.slow.test.ts', title: lessonId },
+  { file: 'test/course/every-lesson.test.ts', title: lessonId },
+  ...(isReleased ? [{ file: 'test/compatibility/inventory.slow.test.ts', title: lessonId }] : []),
+  { file: 'test/course/ideas/knowledge.test.ts', title: 'the bundled course' },
+  { file: 'test/tui/screens/progress/progress-screen.test.ts', title: 'at 80x24, every idea' },
+  { file: 'test/engine/lab/what-if/questions.long.test.ts', title: lessonId },
+  { file: 'test/course/four-keys.slow.test.ts', title: 'no page offers a capital' },
+  { file: 'test/course/four-keys.slow.test.ts', title: 'no page or tip asks for an enter' },
+  { file: 'test/course/four-keys.slow.test.ts', title: 'a last tip says which' },
+  { file: 'test/course/fault-keys.slow.test.ts', title: lessonId },
+  { file: 'test/course/fallacies.all.test.ts', title: 'with every remedy' },
+  { file: 'test/course/advice/advice.test.ts', title: 'how each piece of advice was checked' },
+  { file: 'test/course/workshop/workshop-plan.slow.test.ts', title: 'keep their lessons' },
   { file: 'test/course/workshop/workshop-plan.slow.test.ts', title: 'every lesson has a core' },
   { file: 'test/course/quiz/guessing.slow.test.ts', title: 'beats chance' },
   { file: 'test/course/quiz/guessing.slow.test.ts', title: 'no number of right options' },
