@@ -176,7 +176,8 @@ describe('the course', () => {
   })
 
   it('sums up every lesson with code or a table', () => {
-    expect(lessons.filter(({ pages }) => !pages.some(isFullWidthPage)).map(({ id }) => id)).toEqual([])
+    const without = lessons.filter(({ pages }) => !pages.some(isFullWidthPage)).map(({ id }) => id)
+    expect(without, 'put a code block or a table on the page "To remember"').toEqual([])
   })
 
   it("names the lab's keys for no goal but the first of a lesson", () => {

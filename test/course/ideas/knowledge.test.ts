@@ -52,7 +52,8 @@ describe('the bundled course', () => {
     const teaching = lessonsAndChapters(index).filter(
       ({ subjects, goalIds }) => subjects?.length !== 0 && goalIds.length > 0,
     )
-    expect(teaching.flatMap(({ id }) => (namesIdeas(course.lesson(id)) ? [] : id))).toEqual([])
+    const without = teaching.flatMap(({ id }) => (namesIdeas(course.lesson(id)) ? [] : id))
+    expect(without, 'see "Ideas" in docs/reference/lessons.md').toEqual([])
   })
 
   test('has an idea for every question and prediction, and for each dropped one that can have earned it', () => {

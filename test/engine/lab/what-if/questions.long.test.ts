@@ -16,7 +16,7 @@ const idsForOtherSeeds = sample(sampled.labs(lessonIds), 2)
 it.each(sampled.labs(lessonIds))('the questions of %s are short, have results and need no luck', id => {
   const lesson = bundledCourse.lesson(id)
   const pages = pagesWithStory(lesson, resolveLabWithBuiltIns(lesson.lab))
-  expect([...(isChapter(lesson) ? [1, 2] : []), 3, 4, 5, 6]).toContain(
+  expect([...(isChapter(lesson) ? [1, 2] : []), 3, 4, 5, 6], 'the number of what-if questions').toContain(
     pages.flatMap(page => whatIfsOfPage(page)).length,
   )
   for (const page of pages.filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
