@@ -13,10 +13,10 @@ const PURPOSES: { readonly [type: string]: MessageInfo['purpose'] | undefined } 
 }
 
 /**
- * A trace has no contents of messages, so this protocol hands them on in their descriptions. Labels cost time, and are
- * written only if asked for. The network has to be one that duplicates nothing.
+ * A trace has no contents of messages, so this protocol hands them on in their descriptions. Labels cost time, so they
+ * are left blank. The network has to be one that duplicates nothing.
  */
-export const tracedProtocol = (protocol: AnyProtocol, hasLabels: boolean): AnyProtocol => ({
+export const tracedProtocol = (protocol: AnyProtocol): AnyProtocol => ({
   ...protocol,
   on: (state, event, out) => {
     if (event.type === 'message' && event.message.t === 'call') event.message.isUnique = true
@@ -25,8 +25,7 @@ export const tracedProtocol = (protocol: AnyProtocol, hasLabels: boolean): AnyPr
   describe: (content: TracedMessage): MessageInfo => {
     const purpose = PURPOSES[content.t]
     if (purpose === undefined || content.op === undefined) return protocol.describe(content)
-    const { label = '', word = '' } = hasLabels ? protocol.describe(content) : {}
-    const info = { label, word, purpose, bytes: 0, costUs: 0, op: content.op, content }
+    const info = { label: '', word: '', purpose, bytes: 0, costUs: 0, op: content.op, content }
     return info
   },
 })

@@ -86,7 +86,7 @@ const explainStaleRead: Explainer<'stale-read'> = (run, harm) => {
     ...cause,
     span: read,
     others: () => [...new Set(others.filter(other => other !== undefined).filter(other => other !== trace))],
-    stale: { missed, ms: staleUs / 1000 },
+    stale: { missed },
     ending,
   }
 }

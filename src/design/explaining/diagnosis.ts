@@ -30,8 +30,8 @@ export interface DiagnosedHarm extends Diagnosis {
   readonly promise?: DataPromise
   /** The other requests without which it would not have happened. Finding them can take a pass over all requests. */
   readonly others?: () => readonly RequestTrace[]
-  /** For a read that was out of date: the first write that it lacked, and for how long. */
-  readonly stale?: { readonly missed: RequestTrace; readonly ms: number }
+  /** For a read that was out of date: the first write that it lacked. */
+  readonly stale?: { readonly missed: RequestTrace }
 }
 
 /** By name, in the order in which they are tried. A rule that does not apply gives no diagnosis. */

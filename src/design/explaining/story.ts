@@ -1,5 +1,4 @@
 import { groupBy } from '../../engine/kernel/group-by.ts'
-import type { NodeId } from '../../engine/kernel/ids.ts'
 import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { capitalise } from '../../engine/lab/story/sentence.ts'
@@ -22,8 +21,6 @@ export interface RequestStory {
   readonly moments: readonly StampedSentence[]
   /** What is wrong in the end, or what the stores and providers hold; empty if the request leaves nothing behind. */
   readonly ending: string
-  /** The links over which its calls went. */
-  readonly links: readonly { readonly from: NodeId; readonly to: NodeId }[]
 }
 
 const MAX_HOLDINGS_TOLD = 3
@@ -92,7 +89,6 @@ export const idsOfScene = ({ roles }: RequestScene): readonly string[] => {
 export const storyOf = (run: DesignRun, harm: RequestScene['harm']): RequestStory => {
   const scene = sceneOf(run, harm)
   const { roles } = scene
-  const spans = roles.flatMap(role => role.spans).sort((a, b) => a.sent.index - b.sent.index)
   const ids = idsOfScene(scene)
   const calls = roles.flatMap(role => tellCalls({ ...role, scene, ids }))
   const keepsAftermath = harm.stale === undefined && harm.promise !== undefined
@@ -109,6 +105,5 @@ export const storyOf = (run: DesignRun, harm: RequestScene['harm']): RequestStor
       text: asSentence(run.plan, moment.text),
     })),
     ending: tellStall(scene) ?? harm.ending?.(customer) ?? tellHoldings(scene),
-    links: spans.map(({ from, to }) => ({ from: from.id, to: to.id })),
   }
 }

@@ -1,6 +1,5 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { runToCompletion } from '../kernel/sliced.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { type Access, accessesOf } from './causality/accesses.ts'
 import {
@@ -172,9 +171,3 @@ export function* checkCausalInterruptibly(
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
   return { answer: 'violated', consistency, steps, evidence: evidenceNamingFailedWrite(history, pattern) }
 }
-
-export const checkCausal = (
-  history: History,
-  model: ObjectModel,
-  options?: CausalConsistencyOptions,
-): ConsistencyVerdict => runToCompletion(checkCausalInterruptibly(history, model, options))

@@ -1,6 +1,5 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { runToCompletion } from '../kernel/sliced.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { checkCausalInterruptibly } from './causal.ts'
 import { describeOperation, formatNodeId, sanitizeAndElideMiddle } from './format.ts'
@@ -192,9 +191,3 @@ export function* checkSequentialInterruptibly(
     ),
   )
 }
-
-export const checkSequential = (
-  history: History,
-  model: ObjectModel,
-  options?: SequentialConsistencyOptions,
-): ConsistencyVerdict => runToCompletion(checkSequentialInterruptibly(history, model, options))

@@ -1,7 +1,6 @@
 import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
 import type { History } from '../kernel/operation.ts'
-import { runToCompletion } from '../kernel/sliced.ts'
 import { deriveCausality, evidenceOfBadPattern } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
@@ -145,10 +144,3 @@ export function* checkSessionGuaranteeInterruptibly(
   )
   return { answer: 'violated', consistency: guarantee, steps, evidence }
 }
-
-export const checkSessionGuarantee = (
-  history: History,
-  model: ObjectModel,
-  guarantee: SessionGuarantee,
-  initialValue?: Json,
-): ConsistencyVerdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initialValue))

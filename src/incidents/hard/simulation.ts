@@ -77,7 +77,7 @@ export const backgroundClientsOf = (incident: HardIncident): ReadonlyMap<string,
 const SHOP_PROTOCOLS = new Map(
   [...protocolsByName].map(([name, entry]) => {
     const protocol = name === 'broker' ? operatedQueue(entry.protocol) : entry.protocol
-    return [name, { ...entry, protocol: tracedProtocol(protocol, false) }]
+    return [name, { ...entry, protocol: tracedProtocol(protocol) }]
   }),
 )
 

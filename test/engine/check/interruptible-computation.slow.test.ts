@@ -1,14 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkCausal, checkCausalInterruptibly } from '../../../src/engine/check/causal.ts'
+import { checkCausalInterruptibly } from '../../../src/engine/check/causal.ts'
 import type { InterruptibleComputation } from '../../../src/engine/check/interruptible-computation.ts'
 import { checkLinearizable, checkLinearizableInterruptibly } from '../../../src/engine/check/linearizable.ts'
 import { type ObjectModelName, objectModels, withoutResponse } from '../../../src/engine/check/model.ts'
-import { checkSequential, checkSequentialInterruptibly } from '../../../src/engine/check/sequential.ts'
+import { checkSequentialInterruptibly } from '../../../src/engine/check/sequential.ts'
 import type { ConsistencyVerdict } from '../../../src/engine/check/verdict.ts'
 import type { History } from '../../../src/engine/kernel/operation.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { op, randomHistory, uniqueHistory } from './histories.ts'
+import { checkCausal, checkSequential } from './weaker-checks.ts'
 
 /** A verdict without the number of steps, which may depend on where the work was cut. */
 const told = ({ steps: _, ...verdict }: ConsistencyVerdict) => verdict

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type CausalVariant, checkCausal } from '../../../src/engine/check/causal.ts'
+import type { CausalVariant } from '../../../src/engine/check/causal.ts'
 import { checkLinearizable } from '../../../src/engine/check/linearizable.ts'
 import { objectModels } from '../../../src/engine/check/model.ts'
-import { checkSequential } from '../../../src/engine/check/sequential.ts'
-import { checkSessionGuarantee, type SessionGuarantee, sessionGuarantees } from '../../../src/engine/check/sessions.ts'
+import { type SessionGuarantee, sessionGuarantees } from '../../../src/engine/check/sessions.ts'
 import type { History, Operation } from '../../../src/engine/kernel/operation.ts'
 import { sequentialByDefinition } from './brute-force.ts'
 import { atomicHistory, op, randomHistory, uniqueHistory } from './histories.ts'
+import { checkCausal, checkSequential, checkSessionGuarantee } from './weaker-checks.ts'
 
 const register = objectModels.register
 

@@ -9,7 +9,6 @@ export interface InterleavingCounts {
 }
 
 interface PathEntry {
-  readonly transition: number
   readonly node: number
   readonly enabled: ReadonlySet<number>
 }
@@ -48,7 +47,7 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     for (const [transition, after] of successors) {
       const node = nodeIndexOfTransition(transition, space.tables)
       if (!isCanonical(transition, node)) continue
-      path.push({ transition, node, enabled })
+      path.push({ node, enabled })
       const isWithinLimits = countFrom(after)
       path.pop()
       if (!isWithinLimits) return false

@@ -83,7 +83,6 @@ export interface ExplorationResult {
   /** The length of the path on which the model checker found the counterexample, or else the depth searched so far. */
   readonly depth: number
   readonly states: number
-  readonly bytes: number
 }
 
 /** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
@@ -217,7 +216,6 @@ function* searchFrom(origin: SearchOrigin, options: ExploreOptions): Interruptib
       complete: incompleteReason === null,
       counterexample,
       incompleteReason,
-      bytes: exhaustive.visited.bytes + delayBounded.visited.bytes,
     }
   }
   const resultSoFar = (phase: ExplorationResult['phase']) => (incompleteReason: string) => ({

@@ -19,7 +19,6 @@ export interface RunCounters {
   readonly attemptsByPendingOp: { [op: string]: number }
   /** The key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attemptHistogram: { [clientAndAttempts: string]: number }
-  readonly messagesByPurpose: { [purpose: string]: number }
   /** The bytes that are billed, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByNode }
 }
@@ -33,7 +32,6 @@ export const createRunCounters = (): RunCounters => ({
   appliedWrites: {},
   attemptsByPendingOp: {},
   attemptHistogram: {},
-  messagesByPurpose: {},
   linkBytes: {},
 })
 
@@ -44,7 +42,6 @@ const add = (counts: { [key: string]: number }, key: string, by = 1): void => {
 const countMessage = (counters: RunCounters, { from, info: { bytes, purpose, op } }: MessageRecord): void => {
   add(counters.sentMessages, from)
   add(counters.sentBytes, from, bytes)
-  add(counters.messagesByPurpose, purpose)
   if (purpose === 'election') add(counters.electionMessages, from)
   if (purpose === 'request' && op?.startsWith(from) && op[from.length] === '#' && op in counters.attemptsByPendingOp)
     add(counters.attemptsByPendingOp, op)

@@ -1,5 +1,4 @@
 import { areShallowEqual } from '../../kernel/memoize-last.ts'
-import { isAwaitingReply } from '../../kernel/operation.ts'
 import { runToCompletion, type Sliced } from '../../kernel/sliced.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isOutdatedTitle } from '../definition/departures.ts'
@@ -12,7 +11,7 @@ import type { AnalysisOptions, RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { createRun } from '../runner/create-run.ts'
 import { canPauseAfterCommand } from '../runner/run-commands.ts'
-import { currentRunPosition, isAnythingDue } from '../runner/scheduler.ts'
+import { currentRunPosition } from '../runner/scheduler.ts'
 import { createRewindableRun, type RewindableRun, type SeekTarget, seekRun, withLaterScript } from './rewindable-run.ts'
 import { formatRunCode } from './run-code.ts'
 import {
@@ -83,15 +82,6 @@ export class LabSession extends RunView {
 
   *#goToInSlices(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Sliced<LabSession> {
     return new LabSession(yield* seekRun(this.#rewindable, commandsUpTo(undoStack.last), target), undoStack)
-  }
-
-  /**
-   * Whether nothing more can happen without a command. A run with an end time is never idle, because its clock has to
-   * run on to that time.
-   */
-  get isIdle(): boolean {
-    if (this.run.constants.untilUs !== null) return false
-    return !this.history.some(isAwaitingReply) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
   /** Undefined if the lab has no such panel. */

@@ -1,5 +1,4 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
-import { runToCompletion } from '../../kernel/sliced.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { RunInputs } from '../run/run-state.ts'
@@ -56,9 +55,6 @@ export function* shrinkCommandsWithProgress(
   }
   return kept
 }
-
-export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
-  runToCompletion(shrinkCommandsWithProgress(lab, inputs, finding))
 
 /**
  * The first pause between two commands that still reproduces the finding wins. 100 ms comes first because it is easy to

@@ -18,11 +18,9 @@ import type { Replay } from './replay.ts'
 export interface PersonResult {
   /** `untold` is an OK that the author keeps out of the story. */
   readonly kind: 'request' | 'untold' | 'crowd'
-  readonly name: string
   readonly label: string
   /** One for each run. */
   readonly readings: readonly Reading[]
-  readonly opsByRun: readonly (readonly Operation[])[]
 }
 
 const quoteWords = (value: string): string => (value === 'nothing' || /\d/.test(value) ? value : `"${value}"`)
@@ -114,7 +112,7 @@ const resultsOfParty = (
     const readings = opsByRun.map(ops => ({
       text: ops.length === 0 ? 'no requests' : `${ops.filter(isServed).length} of ${ops.length}`,
     }))
-    return [{ kind: 'crowd', name, label: `${counted} served${countedPeriodOf(unchanged, party)}`, readings, opsByRun }]
+    return [{ kind: 'crowd', label: `${counted} served${countedPeriodOf(unchanged, party)}`, readings }]
   }
   const inOrder = [...requests].sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
   const isUntold = (request: string): boolean =>
@@ -135,10 +133,8 @@ const resultsOfParty = (
     const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
     return {
       kind: ops.every(op => isUntoldOk(lab, op)) ? 'untold' : 'request',
-      name,
       label: name + ordinal,
       readings: results.map(withFate),
-      opsByRun: ops.map(op => (op ? [op] : [])),
     }
   })
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { FindingName } from '../../../../src/engine/check/finding.ts'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import type { Lab } from '../../../../src/engine/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../../src/engine/lab/definition/lab-schema.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
@@ -7,7 +8,7 @@ import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
 import type { RunInputs } from '../../../../src/engine/lab/run/run-state.ts'
 import { runLab } from '../../../../src/engine/lab/runner/run-lab.ts'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
-import { shrinkCommands } from '../../../../src/engine/lab/session/shrink-commands.ts'
+import { shrinkCommandsWithProgress } from '../../../../src/engine/lab/session/shrink-commands.ts'
 import { protocolsByName } from '../../../../src/engine/protocols/registry.ts'
 
 const cluster = (servers: string, protocol: string, config = {}, more: Partial<LabDefinition> = {}): Lab =>
@@ -118,10 +119,8 @@ describe('a finding at the end of a run', () => {
   })
 
   test('keeps the commands that cause it when the run is shrunk', () => {
-    expect(shrinkCommands(server, inputs, 'unacked-but-kept').map(({ do: { verb } }) => verb)).toEqual([
-      'cut',
-      'request',
-      'heal',
-    ])
+    expect(
+      runToCompletion(shrinkCommandsWithProgress(server, inputs, 'unacked-but-kept')).map(({ do: { verb } }) => verb),
+    ).toEqual(['cut', 'request', 'heal'])
   })
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { formatScript, parseScript } from '../../../../src/engine/lab/language/script-text.ts'
-import { shrinkCommands } from '../../../../src/engine/lab/session/shrink-commands.ts'
+import { shrinkCommandsWithProgress } from '../../../../src/engine/lab/session/shrink-commands.ts'
 import { quietLab } from '../mini-labs.ts'
 
 test('a run is left with the commands that its finding needs, at round times', () => {
@@ -9,7 +10,7 @@ test('a run is left with the commands that its finding needs, at round times', (
     quietLab.names,
   )
   const choice = { commands, untilUs: quietLab.untilUs }
-  expect(formatScript(shrinkCommands(quietLab, choice, 'duplicate-applied'))).toBe(
+  expect(formatScript(runToCompletion(shrinkCommandsWithProgress(quietLab, choice, 'duplicate-applied')))).toBe(
     'write(alice x)@710 drop(reply to alice)@when(sent reply to alice)',
   )
 })

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { checkCausal } from '../../../../src/engine/check/causal.ts'
 import { objectModels } from '../../../../src/engine/check/model.ts'
-import { checkSequential } from '../../../../src/engine/check/sequential.ts'
-import { checkSessionGuarantee, sessionGuarantees } from '../../../../src/engine/check/sessions.ts'
+import { sessionGuarantees } from '../../../../src/engine/check/sessions.ts'
 import { canonicalJson } from '../../../../src/engine/kernel/json.ts'
 import { causalReplica } from '../../../../src/engine/protocols/causal/causal.ts'
 import { nodeView } from '../../../../src/engine/sim/simulator.ts'
 import { Laboratory, type Setup } from '../../../support/laboratory.ts'
 import { failing, playStore, type StoreRun } from '../../../support/store-faults.ts'
+import { checkCausal, checkSequential, checkSessionGuarantee } from '../../check/weaker-checks.ts'
 
 const lab = (config: object = {}, more: Partial<Setup> = {}) =>
   new Laboratory({
