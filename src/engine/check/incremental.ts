@@ -1,7 +1,6 @@
 import { type History, hasResponse, isAwaitingReply, type Operation } from '../kernel/operation.ts'
-import type { TraceEvent } from '../kernel/trace.ts'
+import { invokedRequestOf, type TraceEvent } from '../kernel/trace.ts'
 import type { DetectorContext } from './detector-context.ts'
-import { invokedRequestOf } from './findings/run-notes.ts'
 import { checkLinearizable } from './linearizable.ts'
 import { type IndexedHistory, indexHistory } from './linearization/indexed-history.ts'
 import type { PartialLinearization } from './linearization/partial-linearization.ts'

@@ -53,9 +53,17 @@ export const isOfKind = (operation: Operation, kind: OperationKind): boolean =>
 
 export const isRead = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'read' || kind === 'get'
 
+/** It replaces the whole value, whatever that was, unlike a `cas`, an `append` or an `add`. */
+export const isWrite = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'write' || kind === 'put'
+
 /** False once the client has given up, although the operation may still take effect. */
 export const isAwaitingReply = ({ returnedUs, gaveUpUs = null }: Operation): boolean =>
   returnedUs === null && gaveUpUs === null
+
+export const hasGivenUp = ({ gaveUpUs = null }: Operation): boolean => gaveUpUs !== null
+
+/** It was refused, or its client has given up. */
+export const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaitingReply(op)
 
 /** An app server declines a request with an OK, such as an order after the stock has run out. */
 export const isDeclined = (op: Operation): boolean => op.outcome === 'ok' && op.output === DECLINED

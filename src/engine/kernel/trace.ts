@@ -100,3 +100,14 @@ export interface TraceEvent {
 
 /** Every event of a run, in order. A `History` has only what the clients saw. */
 export type Trace = readonly TraceEvent[]
+
+/** A request to a busy client appears again, marked `waited`, when it is handled. Only its first appearance counts. */
+export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefined =>
+  cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
+
+export const hasNote = ({ effects }: Pick<TraceEvent, 'effects'>, text: string): boolean =>
+  effects.some(effect => effect.type === 'note' && effect.text === text)
+
+/** If the event is a learner's choice, the node that they operate. The `act` stands for that node's own rule. */
+export const chooserOf = ({ cause }: TraceEvent): NodeId | undefined =>
+  cause.type === 'act' && cause.kind === 'choose' ? cause.nodes[0] : undefined

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../kernel/json.ts'
-import { type History, isRead, type Operation, type OperationKind } from '../kernel/operation.ts'
+import { type History, isRead, isWrite, type Operation, type OperationKind } from '../kernel/operation.ts'
 import { parseNameValuePairs } from './shared/name-value.ts'
 
 /** What a request means to a store, so that a run is judged by what its store really does. */
@@ -24,8 +24,6 @@ export interface StoreSemantics {
 
 export const asKind = (op: Operation, kind: OperationKind, input: Json = op.input): Operation =>
   op.kind === kind && op.input === input ? op : { ...op, kind, input }
-
-export const isWrite = ({ kind }: Operation): boolean => kind === 'write' || kind === 'put'
 
 /** A store that refuses some requests. Such a request has no effect, even if the refusal never arrives. */
 export const accepting = (accepts: (op: Operation) => boolean): StoreSemantics => ({

@@ -1,13 +1,14 @@
 import type { RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import { invokedRequestOf } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { withEntry } from './copy-map.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
+import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
   jsonTextWrittenBy,
   lastPossibleWriteOf,

@@ -1,13 +1,13 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
-import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import { invokedRequestOf, type MessageRecord, type TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
 import { withEntry } from './copy-map.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
+import { completedOperationsOf } from './run-notes.ts'
 
 type ExchangePhase = 'request-sent' | 'request-arrived' | 'reply-sent' | 'reply-arrived'
 

@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
-import type { ClientRequest, History } from '../../kernel/operation.ts'
+import type { History } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { DetectorContext } from '../detector-context.ts'
@@ -106,10 +106,6 @@ export const copiesOf = (event: TraceEvent): readonly WriteNote[] => effectsOf(e
 
 /** The notes that have a `DeltaNote`. */
 export const deltasOf = (event: TraceEvent): readonly WriteNote[] => effectsOf(event).deltas
-
-/** A request to a busy client appears again, marked `waited`, when it is handled. Only its first appearance counts. */
-export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefined =>
-  cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
 
 const NO_OPERATIONS: History = []
 

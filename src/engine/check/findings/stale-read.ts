@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import { invokedRequestOf } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
@@ -7,7 +8,7 @@ import { attemptedWriteKeys } from './attempted-write-keys.ts'
 import { withEntry, withoutKey } from './copy-map.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
+import { completedOperationsOf } from './run-notes.ts'
 import {
   jsonTextWrittenBy,
   lastPossibleWriteOf,

@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../kernel/json.ts'
-import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import { type History, isRead, isWrite, type Operation } from '../../kernel/operation.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
@@ -18,7 +18,7 @@ export const jsonTextWrittenBy = (op: Operation, key = op.key): string | undefin
     )
     return last && canonicalJson(last.value)
   }
-  if (op.kind === 'write' || op.kind === 'put') return canonicalJson(op.input)
+  if (isWrite(op)) return canonicalJson(op.input)
   return op.kind === 'cas' && !isCasMismatch(op) ? canonicalJson(casInput(op).to) : undefined
 }
 

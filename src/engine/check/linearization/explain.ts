@@ -1,5 +1,5 @@
 import { canonicalJson, type Json, toAppendableString } from '../../kernel/json.ts'
-import { type History, isRead, type Operation, type OperationKind } from '../../kernel/operation.ts'
+import { type History, isRead, isWrite, type Operation, type OperationKind } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import {
@@ -15,7 +15,7 @@ import type { Subhistory } from '../subhistory.ts'
 
 /** A transaction does not count, because it can write several keys and so has no single written value. */
 export const mayHaveReplacedValue = (op: Operation): boolean =>
-  op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
+  op.outcome !== 'fail' && (isWrite(op) || (op.kind === 'cas' && !isCasMismatch(op)))
 
 /** `op` must be a write, a put or a cas. */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)

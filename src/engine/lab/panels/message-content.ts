@@ -1,7 +1,7 @@
 // The trace has no payloads, so a panel reads them in `observe`, during the event that sends the message.
 
 import type { MessageId } from '../../kernel/ids.ts'
-import type { MessageRecord, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
+import { hasNote, type MessageRecord, type TraceEffect, type TraceEvent } from '../../kernel/trace.ts'
 import { ERROR_REASON, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { type ApiMessage, formatBytes } from '../../protocols/api/messages.ts'
 import type { TimeReply } from '../../protocols/clocks/clock-sync.ts'
@@ -93,7 +93,7 @@ export type ReplyOutcome = 'ok' | 'refused' | 'unknown'
 /** Only the server that encrypted a reply knows what it says. A node that passes it on does not. */
 const outcomeOfEncrypted = ({ cause, effects }: TraceEvent): ReplyOutcome => {
   if (cause.type === 'deliver' && cause.message.info.purpose === 'reply') return 'unknown'
-  return effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refused) ? 'refused' : 'ok'
+  return hasNote({ effects }, NOTE_TEXTS.refused) ? 'refused' : 'ok'
 }
 
 const outcomeOfResult = ({ outcome }: { readonly outcome: ReplyOutcome | 'fail' | 'redirect' }): ReplyOutcome =>

@@ -6,10 +6,9 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { isDeclined, isOfKind, isRead, type Operation } from '../../kernel/operation.ts'
+import { hasGivenUp, isDeclined, isOfKind, isRead, isWrite, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { isWrite } from '../../protocols/store-semantics.ts'
 import type { Goal } from '../definition/tasks.ts'
 import type { Condition, ConditionOf, Deadline, OperationStatusFilter } from '../language/condition.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
@@ -57,7 +56,7 @@ export const matchingFindings = (c: ConditionOf<'see'>, context: ConditionContex
 
 const hasStatus = (operation: Operation, status: OperationStatusFilter, ended: boolean): boolean => {
   const answered = operation.returnedUs !== null
-  const gaveUp = operation.gaveUpUs !== null && operation.gaveUpUs !== undefined
+  const gaveUp = hasGivenUp(operation)
   switch (status) {
     case 'ok':
     case 'fail':

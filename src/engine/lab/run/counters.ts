@@ -1,4 +1,4 @@
-import type { MessageRecord, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
+import { invokedRequestOf, type MessageRecord, type TraceEffect, type TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 export type CountsByNode = { [node: string]: number }
@@ -56,11 +56,11 @@ const billMessage = (counters: RunCounters, effect: TraceEffect): void => {
 }
 
 /** Changes `counters` in place. */
-export const updateRunCounters = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
+export const updateRunCounters = (counters: RunCounters, event: TraceEvent): void => {
+  const { cause, effects } = event
   if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.receivedRequests, cause.node)
-  // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
-  const isNewOperation = cause.type === 'invoke' && cause.waited !== true
-  if (isNewOperation) counters.attemptsByPendingOp[cause.request.id] ??= 0
+  const request = invokedRequestOf(event)
+  if (request) counters.attemptsByPendingOp[request.id] ??= 0
   for (const effect of effects) {
     billMessage(counters, effect)
     if (effect.type === 'sent') countMessage(counters, effect.message)

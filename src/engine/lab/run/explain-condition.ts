@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { isRead, type Operation } from '../../kernel/operation.ts'
+import { hasGivenUp, isRead, type Operation } from '../../kernel/operation.ts'
 import type { Condition, ConditionOf } from '../language/condition.ts'
 import { formatCondition } from '../language/condition-text.ts'
 import { resolveNodeSetLeniently } from '../language/node-set.ts'
@@ -15,7 +15,7 @@ const listFirstThree = (texts: readonly string[]): string =>
   `${texts.slice(0, 3).join(', ')}${texts.length > 3 ? `, and ${texts.length - 3} more` : ''}`
 
 const describeOperation = (op: Operation, c: ConditionOf<'operation'>): string => {
-  const gaveUp = op.gaveUpUs !== null && op.gaveUpUs !== undefined
+  const gaveUp = hasGivenUp(op)
   const status =
     op.outcome === 'unknown' ? (gaveUp ? 'has no answer and gave up' : 'has no answer yet') : `ended ${op.outcome}`
   const showsValue = c.value !== undefined && (op.outcome === 'ok' || !isRead(op))
@@ -51,8 +51,7 @@ const describeWait = (finding: FindingName, run: RunView): string | null => {
       if (run.findingsOf('diverged').length === 0) return 'this finding comes only after diverged'
       return run.faulty ? `this finding waits ${forRepair}` : null
     case 'refused-at-live-node':
-      return run.endedWithEventsPending &&
-        run.history.some(op => op.outcome === 'unknown' && typeof op.gaveUpUs !== 'number')
+      return run.endedWithEventsPending && run.history.some(op => op.outcome === 'unknown' && !hasGivenUp(op))
         ? 'this finding waits until a client gives up, and a request is still open'
         : null
     default:

@@ -1,7 +1,14 @@
 import { intendedValueOf, mayHaveReplacedValue } from '../../check/linearization/explain.ts'
 import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
-import { type History, hasEndedInVain, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
+import {
+  type History,
+  hasEndedInVain,
+  hasGivenUp,
+  isAwaitingReply,
+  isRead,
+  type Operation,
+} from '../../kernel/operation.ts'
 import { mean, sum } from '../../kernel/sum.ts'
 import type { ResourcePrice } from '../definition/lab.ts'
 import { MEASURES, type MeasureExpression, type Statistic } from '../language/measure-expression.ts'
@@ -150,7 +157,7 @@ export const samplesOfMeasure = (
     case 'unknown':
       return onePerOperation(selectedHistory().filter(op => op.outcome === expression.name))
     case 'unserved':
-      return onePerOperation(selectedHistory().filter(op => op.outcome === 'fail' || (op.gaveUpUs ?? null) !== null))
+      return onePerOperation(selectedHistory().filter(op => op.outcome === 'fail' || hasGivenUp(op)))
     case 'latency':
       return successfulLatenciesMs(selectedHistory())
     case 'staleness':

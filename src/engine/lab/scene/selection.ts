@@ -1,5 +1,5 @@
 import type { Finding } from '../../check/finding.ts'
-import { type History, isRead } from '../../kernel/operation.ts'
+import { type History, hasGivenUp, isRead } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { Lab } from '../definition/lab.ts'
 import { AUTHORS_SELECTION } from '../story/selection.ts'
@@ -27,7 +27,7 @@ export const unscriptedSelectionOf = (lab: Lab, hasDeparted: boolean): Selection
     if (!template || fact.type !== 'note') return template
     // Such a run goes on past the lab's deadline, after which a client's protocol may still retry.
     const op = operationOf(fact, context)
-    return op?.client === fact.node && typeof op.gaveUpUs === 'number' ? undefined : template
+    return op?.client === fact.node && hasGivenUp(op) ? undefined : template
   },
   templateOfFinding: (finding, context) =>
     isAboutReplacedSetup(finding, context.history, lab)

@@ -3,7 +3,13 @@
 // `story-lines.ts` makes the sentences.
 
 import type { RequestId } from '../../kernel/ids.ts'
-import type { MessageRecord, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
+import {
+  chooserOf,
+  invokedRequestOf,
+  type MessageRecord,
+  type TraceEffect,
+  type TraceEvent,
+} from '../../kernel/trace.ts'
 
 export type StoryFact =
   | { readonly type: 'invoked'; readonly op: RequestId }
@@ -14,10 +20,11 @@ export type StoryFact =
 export type FactOf<Type extends StoryFact['type']> = Extract<StoryFact, { readonly type: Type }>
 
 /** This runs for every event, and so avoids `flatMap`. */
-export const factsOf = ({ cause, effects }: TraceEvent): readonly StoryFact[] => {
+export const factsOf = (event: TraceEvent): readonly StoryFact[] => {
+  const { cause, effects } = event
   const facts: StoryFact[] = []
-  // A request to a paused or busy node appears in the trace twice, the second time with `waited`.
-  if (cause.type === 'invoke' && cause.waited !== true) facts.push({ type: 'invoked', op: cause.request.id })
+  const request = invokedRequestOf(event)
+  if (request) facts.push({ type: 'invoked', op: request.id })
   if (cause.type === 'deliver' && cause.message.info.purpose === 'request')
     for (const effect of effects)
       if (
@@ -27,7 +34,7 @@ export const factsOf = ({ cause, effects }: TraceEvent): readonly StoryFact[] =>
       )
         facts.push({ type: 'forwarded', message: effect.message })
   // The learner's step has a line of its own, which the machine's notes would only repeat.
-  const tellsNotes = cause.type !== 'act' || cause.kind !== 'choose'
+  const tellsNotes = chooserOf(event) === undefined
   for (const effect of effects)
     if (effect.type === 'completed' || effect.type === 'lost' || (effect.type === 'note' && tellsNotes))
       facts.push(effect)

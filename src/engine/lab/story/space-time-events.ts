@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import type { MessageRecord, Trace, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
+import { chooserOf, type MessageRecord, type Trace, type TraceEffect, type TraceEvent } from '../../kernel/trace.ts'
 import { isBackgroundTraffic } from './background-traffic.ts'
 
 /** `stamp` is a timestamp, such as a vector clock. Either field may be empty. */
@@ -56,12 +56,13 @@ const spaceTimeEventsOfTraceEvent = (
 export const spaceTimeEventsOf = (trace: Trace, showBackgroundTraffic = false): readonly SpaceTimeEvent[] => {
   const events: SpaceTimeEvent[] = []
   for (const event of trace) {
-    const { index, cause, effects } = event
+    const { index, effects } = event
     events.push(...spaceTimeEventsOfTraceEvent(event, showBackgroundTraffic).map(labelled => ({ ...labelled, index })))
-    if (cause.type !== 'act' || cause.kind !== 'choose') continue
+    const chooser = chooserOf(event)
+    if (chooser === undefined) continue
     // A learner who operates a node stamps a receipt in an event of its own, after the message has arrived.
     for (const label of effects.flatMap(eventLabelsOf)) {
-      const receipt = events.find(({ kind, node, stamp }) => kind === 'received' && node === cause.nodes[0] && !stamp)
+      const receipt = events.find(({ kind, node, stamp }) => kind === 'received' && node === chooser && !stamp)
       if (receipt) events[events.indexOf(receipt)] = { ...receipt, ...label }
     }
   }

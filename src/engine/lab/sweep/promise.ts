@@ -1,5 +1,5 @@
 import { lookup } from '../../kernel/lookup.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { type Circumstances, commonTo, type Guarantees, NOTHING } from '../../protocols/guarantees.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
@@ -106,8 +106,7 @@ const circumstancesOf = (lab: Lab, specs: readonly SimSpec[], commands: readonly
       links.some(({ duplicate = 0 }) => duplicate > 0) ||
       commands.some(command => command.verb === 'message' && command.do === 'duplicate'),
     hasKeys: configsOf('client').every(({ idempotencyKeys }) => idempotencyKeys),
-    updatesInTwoRequests:
-      kinds.some(kind => isRead({ kind })) && kinds.some(kind => kind === 'write' || kind === 'put'),
+    updatesInTwoRequests: kinds.some(kind => isRead({ kind })) && kinds.some(kind => isWrite({ kind })),
     changesPrimary: new Set(configsOf('primary-backup').map(({ primary }) => primary)).size > 1,
     traitors: countTraitors(lab, commands),
   }

@@ -7,7 +7,7 @@ import { isProbe, type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
-import type { TraceEffect } from '../../kernel/trace.ts'
+import { hasNote, type TraceEffect } from '../../kernel/trace.ts'
 import { LEADERSHIP_NOTES, NOTE_TEXTS, TAKEOVER_NOTES } from '../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../lab/definition/has-workload.ts'
 import { earliestUsOf } from '../../lab/language/command.ts'
@@ -173,8 +173,7 @@ const afterArrivalsUs = ({ flights }: Traffic, fromUs: number): number => {
 }
 
 export const repairsReplica = ({ info, handled }: Flight): boolean =>
-  info.purpose === 'repair' &&
-  Boolean(handled?.effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.applied))
+  info.purpose === 'repair' && Boolean(handled && hasNote(handled, NOTE_TEXTS.applied))
 
 /** When the run stops for a win. Null if the latest action comes after the win, because that stop is in the past. */
 const winUsOf = ({ goal, sandbox }: Scene, { acts }: ExperimentPlan, ahead: RunView): number | null => {

@@ -33,7 +33,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import { type NodeId, nodeId, type RequestId } from '../../kernel/ids.ts'
 import { copyJson, freezeJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { sum } from '../../kernel/sum.ts'
@@ -63,7 +63,7 @@ import {
 } from '../shared/causal-context.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { digestOfVersionedItem, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
-import { type CrdtChange, crdtChangesOf, crdtDataTypes, isLastWriteWins, isWholeValueWrite } from './data-types.ts'
+import { type CrdtChange, crdtChangesOf, crdtDataTypes, isLastWriteWins } from './data-types.ts'
 
 export const crdtOptions = defineOptions({
   type: enumOption(['register', 'counter', 'set', 'text', 'list'], {
@@ -184,7 +184,7 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
   // Make the client retry if this replica lacks changes that the client has seen. For example, a client that read 5
   // from a counter and now writes 7 means "add 2". The replica needs all the changes behind the 5 to work out the 2.
-  if (isWholeValueWrite(call) && !isLastWriteWins(type) && !containsAllSeen(local, seen)) {
+  if (isWrite(call) && !isLastWriteWins(type) && !containsAllSeen(local, seen)) {
     // Reply `redirect`, which leaves the operation open. A `fail` would promise that the write never takes effect, but
     // the network may deliver a duplicate of this call later, when the write can succeed.
     return { outcome: 'redirect', to: null }

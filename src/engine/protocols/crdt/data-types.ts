@@ -1,4 +1,5 @@
 import { canonicalJson, isSameJson, type Json } from '../../kernel/json.ts'
+import { isWrite } from '../../kernel/operation.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { Call } from '../shared/call.ts'
 import type { VersionedItem } from '../shared/versioned-item.ts'
@@ -61,12 +62,10 @@ interface DataType {
   describe?(changes: readonly CrdtChange[]): readonly string[]
 }
 
-export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
-
 /** A last-writer-wins register (Shapiro et al., section 3.2.1): the write with the latest timestamp sets the value. */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
-  effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
+  effectOf: request => (isWrite(request) ? request.input : undefined),
 }
 
 /**
@@ -93,7 +92,7 @@ const counter: DataType = {
     const number = kind === 'add' ? (input ?? 1) : input
     if (typeof number !== 'number') return undefined
     if (kind === 'add') return number
-    return isWholeValueWrite({ kind, input }) ? number - (counter.valueOf(seenByClient) as number) : undefined
+    return isWrite({ kind }) ? number - (counter.valueOf(seenByClient) as number) : undefined
   },
 }
 
@@ -136,7 +135,7 @@ const set: DataType = {
   effectOf: (request, seenByClient) => {
     const { kind, input } = request
     if (kind === 'add') return { add: [input], remove: [] }
-    if (!isWholeValueWrite(request) || !Array.isArray(input)) return undefined
+    if (!isWrite(request) || !Array.isArray(input)) return undefined
     const before = elementsOf(seenByClient)
     const existing = new Set(before.map(({ value }) => canonicalJson(value)))
     const wanted = new Set(input.map(canonicalJson))
@@ -203,7 +202,7 @@ const text: DataType = {
     if (typeof input !== 'string') return undefined
     if (kind === 'append')
       return { after: visibleCharactersOf(knownToReplica).at(-1)?.tag ?? '', insert: input, remove: [] }
-    if (!isWholeValueWrite(request)) return undefined
+    if (!isWrite(request)) return undefined
     const before = visibleCharactersOf(seenByClient)
     const oldChars = before.map(({ char }) => char)
     const newChars = [...input]

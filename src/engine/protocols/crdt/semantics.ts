@@ -1,6 +1,6 @@
-import { isRead, type Operation } from '../../kernel/operation.ts'
+import { isRead, isWrite, type Operation } from '../../kernel/operation.ts'
 import { sum } from '../../kernel/sum.ts'
-import { asKind, isWrite, READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
+import { asKind, READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
 import type { CrdtTypeName } from './data-types.ts'
 
 export const crdtSemantics = (type: CrdtTypeName): StoreSemantics => {

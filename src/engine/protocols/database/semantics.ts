@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../../kernel/json.ts'
-import { isRead, type Operation } from '../../kernel/operation.ts'
-import { asKind, isWrite, preloadedFrom, type StoreSemantics } from '../store-semantics.ts'
+import { isRead, isWrite, type Operation } from '../../kernel/operation.ts'
+import { asKind, preloadedFrom, type StoreSemantics } from '../store-semantics.ts'
 
 const isNumberStep = (step: Json): boolean => {
   const { f, key, value } = step as JsonObject

@@ -1,6 +1,6 @@
 import { textFact } from '../../kernel/facts.ts'
 import { copyJson, type Json, textOf } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { uncommittedFactLabel } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { executeAtMostOnce, type KvCommand, type KvMachineState, readKvValue } from '../shared/kv-machine.ts'
@@ -12,8 +12,6 @@ import type { RaftState } from './state.ts'
  * keeps the view cheap, at the price of missing older writes.
  */
 const MAX_ENTRIES_SCANNED = 8
-
-const ignoresOldValue = ({ kind }: KvCommand): boolean => kind === 'write' || kind === 'put'
 
 /** What the commands would leave in the keys that they change. A compare-and-set that would fail changes none. */
 const valuesAfter = (committed: KvMachineState, commands: readonly KvCommand[]): ReadonlyMap<string, Json> => {
@@ -33,11 +31,11 @@ export const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] =
     if (command && !isRead(command)) commands.push(command)
   }
   if (commands.length === 0) return []
-  const canCompute = first === memory.lastApplied + 1 && !commands.every(ignoresOldValue)
+  const canCompute = first === memory.lastApplied + 1 && !commands.every(isWrite)
   const values: (readonly [string, Json])[] = canCompute
     ? [...valuesAfter(memory.machine, commands)]
     : commands
-        .filter(command => ignoresOldValue(command) && commands.findLast(({ key }) => key === command.key) === command)
+        .filter(command => isWrite(command) && commands.findLast(({ key }) => key === command.key) === command)
         .map(({ key, input }) => [key, input])
   // A card can name a transaction's steps as `*?`.
   const transaction = commands.findLast(({ kind }) => kind === 'txn')

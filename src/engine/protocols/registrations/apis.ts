@@ -1,11 +1,11 @@
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { apiServer, apiServerOptions } from '../api/api.ts'
 import { apiClient, apiClientOptions } from '../api/api-client.ts'
 import { bulkTransfer, bulkTransferOptions } from '../api/bulk.ts'
 import { edgeCache, edgeCacheOptions } from '../api/edge.ts'
 import { own } from '../prerequisites.ts'
 import { type RegisteredProtocol, register } from '../registration.ts'
-import { asKind, isWrite, STORES_NOTHING } from '../store-semantics.ts'
+import { asKind, STORES_NOTHING } from '../store-semantics.ts'
 
 export const APIS: readonly RegisteredProtocol[] = [
   register({

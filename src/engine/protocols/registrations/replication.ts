@@ -1,5 +1,5 @@
 import { isSameJson } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { causalReplica, causalReplicaOptions } from '../causal/causal.ts'
 import { logicalClockPeer, logicalClockPeerOptions } from '../clocks/logical-clocks.ts'
 import { crdt, crdtOptions } from '../crdt/crdt.ts'
@@ -15,7 +15,7 @@ import { primaryBackup } from '../primary-backup/primary-backup.ts'
 import { quorumOptions } from '../quorum/config.ts'
 import { quorumStore } from '../quorum/quorum.ts'
 import { type RegisteredProtocol, register } from '../registration.ts'
-import { accepting, isWrite, READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
+import { accepting, READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
 
 const WITH_CAS = accepting(op => isRead(op) || isWrite(op) || op.kind === 'cas')
 

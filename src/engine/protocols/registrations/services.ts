@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
+import { isRead, isWrite } from '../../kernel/operation.ts'
 import { storeClientOptions, storeClientProtocol } from '../clients/client.ts'
 import { ALL, allBut, allOf, CAUSAL, DURABLE, FRESH, ONCE, rulesOut, unlessRepeated, when } from '../guarantees.ts'
 import { anyNodeOf, on, own } from '../prerequisites.ts'
@@ -16,7 +16,7 @@ import { singleServer, singleServerOptions } from '../services/server.ts'
 import { middleTierService } from '../services/service.ts'
 import { serviceOptions } from '../services/service-options.ts'
 import { router, routerOptions } from '../sharding/router.ts'
-import { isWrite, STORES_NOTHING } from '../store-semantics.ts'
+import { STORES_NOTHING } from '../store-semantics.ts'
 
 const IDEMPOTENCY_KEYS = [...on('client', 'idempotencyKeys', true), ...anyNodeOf('saga')]
 

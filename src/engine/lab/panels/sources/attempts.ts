@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { hasNote, type MessageRecord, type TraceEvent } from '../../../kernel/trace.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -57,9 +57,6 @@ interface AttemptsState {
 const EMPTY: AttemptsState = { attempts: [], earlier: 0 }
 
 const opOf = ({ request }: Attempt): string | undefined => request.message.info.op
-
-export const hasNote = ({ effects }: TraceEvent, text: string): boolean =>
-  effects.some(effect => effect.type === 'note' && effect.text === text)
 
 export const withInput = (template: string, { info }: MessageRecord, { history }: RunView): string =>
   template.replace('{input}', () => formatStoredValue(history.findLast(({ id }) => id === info.op)?.input ?? null))

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import { isAwaitingReply } from '../../../kernel/operation.ts'
+import { hasFailed, isAwaitingReply } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
 import { formatDurationUs } from '../../../kernel/time.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
@@ -46,7 +46,7 @@ const withStatus = (lines: readonly TintedLabel[], run: RunView, node: NodeId): 
 /** With retries, the servers' failures add up to more than the clients'. */
 const legendOf = ({ tallies }: BalancerState, { history }: RunView): string | undefined => {
   const lost = sum(Object.values(tallies).map(tally => tally.lost))
-  const failed = history.filter(operation => operation.outcome !== 'ok' && !isAwaitingReply(operation)).length
+  const failed = history.filter(hasFailed).length
   return lost > failed ? '✗ counts failed attempts' : undefined
 }
 

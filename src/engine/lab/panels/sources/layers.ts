@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { hasNote, type MessageRecord, type TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -19,7 +19,7 @@ import {
   sentMessageOf,
 } from '../message-content.ts'
 import type { LayerCall, ShrinkingLabel } from '../shapes/layers.ts'
-import { hasNote, withInput } from './attempts.ts'
+import { withInput } from './attempts.ts'
 
 const MAX_CALLS = 200
 

@@ -1,6 +1,7 @@
 import type { LogEntryDetails } from '../../../kernel/details.ts'
+import { isWrite } from '../../../kernel/operation.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
+import { hasNote, type TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
@@ -42,7 +43,7 @@ const INITIAL_STATE: LogsPanelState = {
 }
 
 const refusedVoteOf = ({ cause, effects }: TraceEvent, run: RunView): RefusedVote | undefined => {
-  const isRefusal = effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
+  const isRefusal = hasNote({ effects }, NOTE_TEXTS.refusesVote)
   if (cause.type !== 'deliver' || !isRefusal) return undefined
   const [voter, candidate] = [cause.node, cause.message.from]
   const [voterLog, candidateLog] = [voter, candidate].map(node => run.details(node).log)
@@ -123,7 +124,7 @@ export const formatLogEntry = (
   const { op, kind, key, input } = command
   const client = style === 'client' ? history.findLast(({ id }) => id === op)?.client : undefined
   if (client !== undefined) return nodeLabelOf(lab, client)
-  return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
+  return isWrite(command) ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 
 export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (

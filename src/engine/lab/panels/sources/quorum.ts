@@ -1,7 +1,7 @@
 import type { QuorumDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
-import { isAwaitingReply, isRead } from '../../../kernel/operation.ts'
+import { hasFailed, isAwaitingReply, isRead } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatDurationUs, formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -234,7 +234,7 @@ const verdictOf = ({ run, write }: QuorumContext, read: ObservedQuorumOperation)
     return { text: overlap?.length === 0 ? ' ✗ stale: no overlap' : ' ✗ stale', tint: 'bad' }
   if (hasStoodIn(read)) return WITHOUT_QUORUM
   if (write === undefined || write.clientOp.outcome === 'fail' || hasStoodIn(write)) return { text: '' }
-  const hasGivenUp = write.clientOp.outcome !== 'ok' && !isAwaitingReply(write.clientOp)
+  const hasGivenUp = hasFailed(write.clientOp)
   if (overlap === undefined) return { text: hasGivenUp ? '' : ' during the write', tint: 'dim' }
   if (!isSameJson(output, write.clientOp.input)) return { text: '' }
   if (overlap.length > 0) return { text: ' ✓ the quorums overlap', tint: 'ok' }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import type { LossReason, MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { chooserOf, type LossReason, type MessageRecord, type TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -175,9 +175,9 @@ const resultOf = (rows: readonly Row[], { effects }: TraceEvent, run: RunView, e
 }
 
 /** A learner who operates the receiver decides about a message in an event of its own, after it has arrived. */
-const undecidedRowOf = (rows: readonly Row[], { cause, effects }: TraceEvent): Row | undefined => {
-  if (cause.type !== 'act' || cause.kind !== 'choose') return undefined
-  const ops = effects.flatMap(effect => (effect.type === 'note' ? Object(effect.data).op : []))
+const undecidedRowOf = (rows: readonly Row[], event: TraceEvent): Row | undefined => {
+  if (chooserOf(event) === undefined) return undefined
+  const ops = event.effects.flatMap(effect => (effect.type === 'note' ? Object(effect.data).op : []))
   return rows.findLast(({ op, fate, result }) => op !== undefined && ops.includes(op) && fate === 'arrived' && !result)
 }
 

@@ -1,7 +1,7 @@
 import { compareStrings } from '../../../kernel/compare-strings.ts'
 import type { TtlEntry } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
+import { chooserOf, type TraceEvent } from '../../../kernel/trace.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /** Entries that are gone are remembered too, so that a panel can show what became of them. */
@@ -17,10 +17,8 @@ export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly RememberedTtlEntry[]
 const MAX_FORMER_ENTRIES = 20
 
 /** The node whose entries an event may have changed, by its own rule or by a learner's choice. */
-export const actingNodeOf = ({ cause }: TraceEvent): NodeId | undefined => {
-  if (cause.type !== 'act') return cause.node
-  return cause.kind === 'choose' ? cause.nodes[0] : undefined
-}
+export const actingNodeOf = (event: TraceEvent): NodeId | undefined =>
+  event.cause.type === 'act' ? chooserOf(event) : event.cause.node
 
 export const ttlEntriesAfterEvent = (
   before: readonly RememberedTtlEntry[],

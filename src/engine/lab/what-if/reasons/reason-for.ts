@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../../kernel/group-by.ts'
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
-import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
+import { hasFailed, type Operation } from '../../../kernel/operation.ts'
 import { isRepair, repairOf } from '../../faults/fault-table.ts'
 import type { Command } from '../../language/command.ts'
 import { scanOperationSelector } from '../../language/operation-selector.ts'
@@ -37,8 +37,6 @@ export interface WhatIfReason extends Explanation {
 
 const about = <Of extends Facts>(run: Explanation['run'], facts: Of | undefined): Explanation<Of> | undefined =>
   facts && { run, facts }
-
-const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaitingReply(op)
 
 const failedRequestsOf = (run: ReplayTraffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
 

@@ -2,7 +2,7 @@ import type { Finding } from '../../../check/finding.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import { canonicalJson } from '../../../kernel/json.ts'
 import type { Operation } from '../../../kernel/operation.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
+import { hasNote, type TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../../lab/definition/has-workload.ts'
 import { labKeyBindingOf } from '../../../lab/definition/key-press.ts'
@@ -41,8 +41,7 @@ const noteTemplateOf = (note: FactOf<'note'>, { effects }: TraceEvent, context: 
     return op && !context.isGroupOfPeople(op.client) ? "{node} {undoes|undo} {client}'s write" : undefined
   }
   // A hint can arrive twice, so only the hand-over that applies the write is told.
-  return note.text === NOTE_TEXTS.handedOver &&
-    effects.some(one => one.type === 'note' && one.text === NOTE_TEXTS.applied)
+  return note.text === NOTE_TEXTS.handedOver && hasNote({ effects }, NOTE_TEXTS.applied)
     ? '{from} hands over a write that it has kept for {node}'
     : undefined
 }
