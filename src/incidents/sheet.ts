@@ -2,14 +2,11 @@ import { runToCompletion } from '../engine/kernel/sliced.ts'
 import { describeLastingDamage, explainWrongCause } from './debrief.ts'
 import { describeAlert, describePagerAlert } from './evidence.ts'
 import type { HardIncident } from './hard/hard-incident.ts'
-import { renderHardIncidentSheet } from './hard/sheet.ts'
+import { numberedList, renderHardIncidentSheet } from './hard/sheet.ts'
 import { type Incident, incidentCommandLine, incidentTips, remediesFor } from './incident.ts'
 import { playRemedy, startIncidentSimulation } from './incident-simulation.ts'
 import { areRecentRequestsHealthy } from './round.ts'
 import { fillDbPlaceholders, REMEDIES } from './shop.ts'
-
-const numberedList = (texts: readonly string[]): string =>
-  texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
 
 export const renderIncidentInstructorSheet = (incident: Incident | HardIncident): string => {
   if (incident.level === 'hard') return renderHardIncidentSheet(incident)

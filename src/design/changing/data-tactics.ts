@@ -6,6 +6,7 @@ import {
   carrierOf,
   comesBefore,
   flatten,
+  handlesFailure,
   hasNoPrimary,
   hasPrimaryAndReplicas,
   isListStep,
@@ -60,9 +61,6 @@ const promisedWritesOf = (problem: RemedyInput) =>
 /** Whether the file has one right after the other, so that no step of the business lies between them. */
 const areNeighbours = (first: Step, second: Step): boolean =>
   comesBefore(first, second) && first.path.with(-1, Number(first.path.at(-1)) + 1).join() === second.path.join()
-
-/** A transaction fails as a whole, so a step that joins one would lose these, or impose them on the others. */
-const handlesFailure = ({ optional, otherwise }: Step): boolean => optional || otherwise.length > 0
 
 /** The transaction gets the options of the first write, but must not cut the timeout of the second. */
 const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly DesignChange[] => [
@@ -134,6 +132,7 @@ const commitTogether: Tactic = problem => {
     areNeighbours(first, second) &&
     first.target.kind === 'database' &&
     first.target === second.target &&
+    // A transaction fails as a whole, so a step that joins one would lose its handling, or impose it on the others.
     ![first, second].some(handlesFailure) &&
     !second.undo &&
     !second.breaker

@@ -7,6 +7,7 @@ import {
   behind,
   type DesignPlan,
   flatten,
+  isCall,
   makesCalls,
   type Part,
   requestOf,
@@ -75,8 +76,6 @@ export const stepsCallingPart = (
   )
 
 export const databasesOf = ({ plan, part }: RemedyInput) => ofKind('database', [behind(plan, part)])
-
-const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
 
 /** A read of a shared value has no use for the request's id. */
 export const keysFor = (steps: readonly Step[]): readonly DesignChange[] =>

@@ -5,12 +5,12 @@ import { joinWithAnd } from '../../engine/kernel/join-words.ts'
 import { formatDuration } from '../../engine/kernel/time.ts'
 import { type Demands, isAboutReads } from '../reading/demands.ts'
 import {
-  carrierOf,
   type DesignPlan,
   failsOver,
   flatten,
   hasPrimaryAndReplicas,
-  isGroup,
+  isListStep,
+  makesCalls,
   type Part,
   partsOfKind,
   type Step,
@@ -47,7 +47,7 @@ export const assumptionsOf = (plan: DesignPlan, { promises }: Pick<Demands, 'pro
         `A repeated save with the same id leaves one record in ${names}, which takes a unique constraint; "unique: false" models a table without one.`,
     ),
     ...about(
-      targetsOf(({ action }) => action === 'add' || action === 'take'),
+      targetsOf(isListStep),
       names => `Repeating an add or a take changes nothing in ${names}, so it has to be idempotent.`,
     ),
     ...about(
@@ -102,10 +102,7 @@ export const defaultsOf = (plan: DesignPlan): readonly string[] => {
   const ofSteps = [...plan.steps.values()].flatMap(step => {
     const written = fieldsOf(valueAt(plan.design, step.path))
     return (['timeoutMs', 'retries'] as const)
-      .filter(
-        field =>
-          !isGroup(step) && carrierOf(step) === step && step.undoes === null && !(field in written) && step[field] > 0,
-      )
+      .filter(field => makesCalls(step) && !(field in written) && step[field] > 0)
       .map(field => ({ field, value: step[field], owner: step.name }))
   })
   return [

@@ -7,7 +7,7 @@ import { sum } from '../../engine/kernel/sum.ts'
 import { msToUs } from '../../engine/kernel/time.ts'
 import type { TraceEvent } from '../../engine/kernel/trace.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
-import { behind, distanceMsOf, type Machine, type Part, type Step } from '../reading/plan.ts'
+import { behind, distanceMsOf, handlesFailure, type Machine, type Part, type Step } from '../reading/plan.ts'
 import { type Period, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import {
@@ -61,7 +61,7 @@ const SLOWNESS: readonly Mechanism[] = ['slow-provider', 'slowed', 'no-answer', 
 
 /** If a request can do without a call, what keeps the call waiting matters less than that it waits. */
 const blameWaitIfOptional = ({ step, from }: Span, cause: Diagnosis): Diagnosis => {
-  const isHandled = step?.runner === from.part && (step.optional || step.otherwise.length > 0)
+  const isHandled = step?.runner === from.part && handlesFailure(step)
   const isWaiting = [...OUTAGES, 'slow-provider', 'slowed', 'message-lost'].includes(cause.mechanism)
   return isHandled && isWaiting ? { ...cause, mechanism: 'slow-optional', part: step.target, step } : cause
 }

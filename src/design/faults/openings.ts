@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../engine/kernel/trace.ts'
 import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import { decliningOf, failingOf } from '../compiling/compile-plan.ts'
 import type { Day } from '../reading/demands.ts'
-import { failuresBefore, type Step, stepsToFail } from '../reading/plan.ts'
+import { failuresBefore, handlesFailure, type Step, stepsToFail } from '../reading/plan.ts'
 import type { RequestTrace, Span } from '../running/spans.ts'
 import { EMPTY_DAY } from './aimed-scenario.ts'
 import { after, afterEvent, behave, type Cue, linksBetween, type ScenarioAct } from './scenario.ts'
@@ -79,7 +79,7 @@ export const openingsAt = ({ kinds }: Aim, trace: RequestTrace): readonly Openin
 
 /** A step takes effect, but the answers to all its tries are lost. That misleads whatever handles its failure. */
 export const silencesAt = ({ kinds }: Aim, trace: RequestTrace): readonly Strike[] => {
-  const isHandled = trace.request.allSteps.some(step => step.optional || step.otherwise.length > 0 || step.undo)
+  const isHandled = trace.request.allSteps.some(step => handlesFailure(step) || step.undo)
   return (isHandled && kinds.includes('lost-answers') ? firstCallsOf(trace) : []).flatMap(span => {
     const step = span.step as Step
     if (step.retries === 0 || step.action === 'read') return []

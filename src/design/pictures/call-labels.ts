@@ -6,7 +6,7 @@ import { NOTE_TEXTS } from '../../engine/kernel/trace-texts.ts'
 import type { RequestScene } from '../explaining/scene.ts'
 import { idsOfScene } from '../explaining/story.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
-import { isListStep, isReadOnly, primaryWordOf, type Step } from '../reading/plan.ts'
+import { isCall, isListStep, isReadOnly, primaryWordOf, type Step } from '../reading/plan.ts'
 import {
   answerOf,
   copiesOf,
@@ -72,7 +72,7 @@ const nameOfStep = (scene: RequestScene, span: Span, step: Step): string => {
   const { action, name, key } = step
   const { trace, call, sent } = span
   const letter = letterOf(scene, idsInCall(span)[0])
-  if (step.undoes) return action === 'call' || action === 'invoke' ? step.undoes.called : `undo ${name}`
+  if (step.undoes) return isCall(step) ? step.undoes.called : `undo ${name}`
   if (step.record && action === 'read') return `read ${name} ${letter}`
   if (action === 'enqueue') return `queue ${trace.request.name} ${letter}`
   if (call.kind === 'read' && (action === 'read' || isListStep(step)))

@@ -2,7 +2,7 @@
 import { pluralOf } from '../../engine/kernel/plural.ts'
 import { sum } from '../../engine/kernel/sum.ts'
 import { formatDuration, msToUs } from '../../engine/kernel/time.ts'
-import type { ChartOutcome, TimeChartShape } from '../../engine/lab/panels/shapes/time-chart.ts'
+import type { ChartOutcome, TimeChartShape, TimeSeries } from '../../engine/lab/panels/shapes/time-chart.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import type { RequestScene } from '../explaining/scene.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
@@ -13,7 +13,6 @@ import type { DesignPlan, Machine, Part, Request } from '../reading/plan.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { jobsOf, type RequestTrace } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
-import { outcomeSeriesOf } from './outcomes.ts'
 import { backlogAt } from './running-system.ts'
 
 /** Empty for a fault that finds nothing to strike. */
@@ -72,6 +71,27 @@ const lastJobOf = (traces: readonly RequestTrace[]) =>
     .flatMap(jobsOf)
     .flatMap(({ step, done }) => (done ? { queue: step.at, doneUs: done.atUs } : []))
     .sort((a, b) => b.doneUs - a.doneUs)[0]
+
+interface Intervals {
+  readonly fromUs: number
+  readonly intervalUs: number
+  readonly count: number
+}
+
+/** Counts each request in the interval in which it was sent. One that was sent as the last ends counts for that. */
+const outcomeSeriesOf = (
+  traces: readonly RequestTrace[],
+  outcomeOf: (trace: RequestTrace) => ChartOutcome,
+  { fromUs, intervalUs, count }: Intervals,
+): TimeSeries => {
+  const counts = Array.from({ length: count }, () => ({ served: 0, degraded: 0, failed: 0 }))
+  for (const trace of traces) {
+    const position = (trace.sent.atUs - fromUs) / intervalUs
+    const interval = counts[position === count ? count - 1 : Math.floor(position)]
+    if (interval) interval[outcomeOf(trace)]++
+  }
+  return { kind: 'outcomes', counts }
+}
 
 /**
  * What became of the requests: of the harmed one's kind if it was not served, or else of all. If the harm is that work

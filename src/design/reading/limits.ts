@@ -1,7 +1,7 @@
 // How large a design of one's own may be. Every part and link adds days, and every step adds work to each of them.
 import type { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { MAX_MACHINES } from './defaults.ts'
-import { ancestorsOf, type DesignPlan, isGroup } from './plan.ts'
+import { ancestorsOf, type DesignPlan, isCall, isGroup } from './plan.ts'
 import { errorIf } from './validate-design.ts'
 
 const MAX_PARTS = 30
@@ -19,7 +19,7 @@ export const limitErrorsOf = ({ design, machines, places, requests }: DesignPlan
     [['parts'], places.length, MAX_PLACES, 'places', 'merge some'],
     [['requests'], requests.size, MAX_REQUESTS, 'kinds of request', 'leave out those that matter least'],
     ...[...requests.values()].flatMap(({ name, allSteps }) => {
-      const calls = allSteps.filter(({ action }) => action === 'call' || action === 'invoke')
+      const calls = allSteps.filter(isCall)
       const depths = calls.map(
         step => 1 + ancestorsOf(step).filter(each => each.runner !== step.runner && each.action === 'invoke').length,
       )

@@ -203,7 +203,11 @@ export const idsOf = ({ machines }: Pick<Part, 'machines'>): readonly NodeId[] =
 
 export const isGroup = ({ action }: Step): boolean => action === 'sequence' || action === 'parallel'
 
+export const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
+
 export const isListStep = ({ action }: Step): boolean => action === 'add' || action === 'take'
+
+export const handlesFailure = ({ optional, otherwise }: Step): boolean => optional || otherwise.length > 0
 
 export const flatten = (steps: readonly Step[]): readonly Step[] =>
   steps.flatMap(step => [step, ...flatten(step.steps), ...flatten(step.otherwise)])

@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import { type App, behind, type Clients, type DesignPlan, flatten, partOf, type Request } from './plan.ts'
 import { resolveParts } from './resolve-parts.ts'
 import { resolveList } from './resolve-steps.ts'
@@ -32,11 +33,5 @@ const resolvePlan = (design: Design): DesignPlan => {
   }
 }
 
-const plans = new WeakMap<Design, DesignPlan>()
-
 /** `referenceErrorsOf` must have found nothing in the design, which must not change afterwards. */
-export const planOf = (design: Design): DesignPlan => {
-  const plan = plans.get(design) ?? resolvePlan(design)
-  plans.set(design, plan)
-  return plan
-}
+export const planOf = memoizeWeakly(resolvePlan)

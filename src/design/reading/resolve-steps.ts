@@ -1,7 +1,7 @@
 // The steps of a file as the tree of a plan.
 
 import { DEFAULTS } from './defaults.ts'
-import { type App, behind, type DesignPlan, type Part, partOf, type Step, type StepAction } from './plan.ts'
+import { type App, behind, type DesignPlan, isListStep, type Part, partOf, type Step, type StepAction } from './plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from './step-times.ts'
 import { databasesOf, fallbackStepsOf, innerStepsOf, isWrite, usesOutbox, type WrittenStep } from './written-steps.ts'
 
@@ -158,8 +158,7 @@ const resolveAction = (scope: Scope, written: WrittenStep, rest: readonly Writte
 }
 
 const canBeUndone = (step: Step): boolean =>
-  ['save', 'call', 'invoke', 'commit'].includes(step.action) ||
-  (step.atomic && (step.action === 'add' || step.action === 'take'))
+  ['save', 'call', 'invoke', 'commit'].includes(step.action) || (step.atomic && isListStep(step))
 
 /** What a called app, or a transaction, has to take back: its effects, the last first. Jobs are out of its reach. */
 const effectsIn = (steps: readonly Step[]): readonly Step[] =>

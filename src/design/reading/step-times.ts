@@ -1,6 +1,15 @@
 // How long steps take, by arithmetic.
 import { sum } from '../../engine/kernel/sum.ts'
-import { type App, type DesignPlan, distanceMsOf, isGroup, type Part, patienceMsOf, type Step } from './plan.ts'
+import {
+  type App,
+  type DesignPlan,
+  distanceMsOf,
+  isGroup,
+  isListStep,
+  type Part,
+  patienceMsOf,
+  type Step,
+} from './plan.ts'
 
 /** The mean for a message within one place. */
 export const HOP_MS = 1.5
@@ -33,8 +42,7 @@ export const replicationMs = (plan: Geography, part: Part): number => {
 const combine = ({ action, steps }: Step, msOf: (step: Step) => number): number =>
   action === 'parallel' ? Math.max(0, ...steps.map(msOf)) : sum(steps.map(msOf))
 
-export const callsOf = ({ action, atomic }: Step): number =>
-  (action === 'add' || action === 'take') && !atomic ? 2 : 1
+export const callsOf = (step: Step): number => (isListStep(step) && !step.atomic ? 2 : 1)
 
 /** On a calm day, without waiting in any queue. `missRate` is the share of its reads that a cache passes on. */
 export const usualMsOf = (plan: Geography, step: Step, missRate: (step: Step) => number = () => 1): number => {

@@ -20,7 +20,8 @@ import { createHardSimulation, type HardSimulation, simulateUntilAlert, takeActi
 import { describeHarm, VIEWS } from './views.ts'
 
 const bullets = (texts: readonly string[]): string => texts.map(text => `- ${text}`).join('\n')
-const numbered = (texts: readonly string[]): string => texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
+export const numberedList = (texts: readonly string[]): string =>
+  texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
 
 /** Without the restarts that nobody would think of, and the jobs that are only on their way. */
 const firstActionsOf = (atAlert: HardSimulation): readonly OperatorAction[] =>
@@ -66,9 +67,9 @@ export const renderHardIncidentSheet = (incident: HardIncident): string => {
         ),
     ),
     '## Hints, in this order',
-    numbered(hardIncidentTips(atAlert)),
+    numberedList(hardIncidentTips(atAlert)),
     '## The best known way out',
-    numbered(best.taken.map(({ action }) => describeAction(action))),
+    numberedList(best.taken.map(({ action }) => describeAction(action))),
     `The harm is ${describeTotalHarm(atAlert)} at the alert, and ${describeTotalHarm(best)} at the end of this way.`,
     '## What happens after each first action',
     bullets(firstActionsOf(atAlert).map(action => describeOutcome(atAlert, action))),
@@ -82,6 +83,6 @@ export const renderHardIncidentSheet = (incident: HardIncident): string => {
     `To clean up by hand: ${describeAftermath(best)}`,
     'To prevent it: in the debrief, `d` opens the shop as a design.',
     '## Questions afterwards',
-    numbered(['What did you suspect first, and which evidence confirmed it or ruled it out?', ...cause.questions]),
+    numberedList(['What did you suspect first, and which evidence confirmed it or ruled it out?', ...cause.questions]),
   ].join('\n\n')}\n`
 }
