@@ -55,8 +55,7 @@ export const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView
 /** Undefined if the move is worth trying. The simulator may still skip it. */
 export const whyMoveIsRefused = (binding: LabKeyBinding, run: RunView): string | undefined => {
   const { label, refusal, commands } = binding
-  if (!isLabKeyUsable(binding, run.lab, [...run.servers, ...run.clients]))
-    return `"${label}" only works with other switch settings.`
+  if (!isLabKeyUsable(binding, run.lab, run.nodes)) return `"${label}" only works with other switch settings.`
   if (refusal !== null && conditionHolds(refusal.when, run)) return refusal.because
   return commands.every(command => isInEffect(command, run))
     ? `Nothing happened: "${label}" is already in effect.`

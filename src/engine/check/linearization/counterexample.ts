@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import type { Sliced } from '../../kernel/sliced.ts'
 import type { TimeFormat } from '../format.ts'
 import { type ObjectModel, type ObjectState, withoutResponse } from '../model.ts'
 import { shrinkByDroppingResponses } from '../shrink.ts'
@@ -30,8 +31,6 @@ const STEPS_PER_YIELD = 250
 /** A rough estimate of what it costs to set up a search. */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
-type Pausable<Result> = Generator<void, Result, void>
-
 /**
  * Tests whether smaller versions of a non-linearizable history are still non-linearizable. All tests share one budget
  * of search steps. Running out can leave the counterexample larger, but never changes the verdict.
@@ -50,10 +49,7 @@ class ViolationTester {
   }
 
   /** Whether `operations` have no linearization from any of `startStates`. False if the budget runs out first. */
-  *isViolation(
-    operations: History,
-    startStates: readonly ObjectState[] = [this.#subhistory.initial],
-  ): Pausable<boolean> {
+  *isViolation(operations: History, startStates: readonly ObjectState[] = [this.#subhistory.initial]): Sliced<boolean> {
     if (this.#stepsLeft <= 0) return false
     const search = this.#search(rankOperations(operations, this.#subhistory.model), startStates)
     const maxSteps = Math.min(MAX_STEPS_PER_ATTEMPT, this.#stepsLeft)
@@ -96,7 +92,7 @@ const prefixUpTo = (operations: History, lastOp: Operation): History => {
  * Finds the operation whose response ends the shortest non-linearizable prefix of the history. Every longer prefix is
  * non-linearizable too, so a binary search works. If the budget runs out, the prefix may be longer than necessary.
  */
-function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): Pausable<Operation> {
+function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): Sliced<Operation> {
   const completed = rankOperations(subhistory.operations, subhistory.model)
     .filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.responseRank - b.responseRank)
@@ -137,7 +133,7 @@ interface Segment {
  * Drops early operations from `prefix`, the history up to the violation, to get a shorter counterexample. The rest must
  * be non-linearizable from every starting value, because the dropped operations could have left any value.
  */
-function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
+function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Sliced<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
   const startStates = possibleStatesOf(subhistory)
   if (startStates === undefined || !(yield* tester.isViolation(prefix, startStates))) return entirePrefix
@@ -155,7 +151,7 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
 }
 
 /** Returns the operations whose responses the violation needs. `shrinkByDroppingResponses` says why that is sound. */
-function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
+function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Sliced<History> {
   // Reads go first, so that writes, which explain a violation more clearly, tend to stay.
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   const candidates = operations.toSorted((a, b) => removalOrder(a) - removalOrder(b))
@@ -171,7 +167,7 @@ export function* findViolationEvidence(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   timeFormat?: TimeFormat,
-): Pausable<ViolationEvidence> {
+): Sliced<ViolationEvidence> {
   const tester = new ViolationTester(subhistory, checker.refutedBy)
   const firstIllegal = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
   const prefix = prefixUpTo(subhistory.operations, firstIllegal)

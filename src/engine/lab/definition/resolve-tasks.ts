@@ -1,6 +1,7 @@
 import { idFromText } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { parseChange } from '../language/change.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
@@ -11,9 +12,16 @@ import type { Lab } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { findingsMentionedIn } from './needed-findings.ts'
-import { resolveWhatIfs } from './resolve-what-ifs.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
-import type { Claim, ConditionalText, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
+import type {
+  Claim,
+  ConditionalText,
+  Goal,
+  PredictionQuestion,
+  ResolvedRunDefinition,
+  WhatIfQuestion,
+} from './tasks.ts'
+import type { WhatIfDefinition } from './what-if-schema.ts'
 
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
@@ -70,6 +78,27 @@ export const valueCombinations = (over: { readonly [name: string]: readonly stri
     (result, [name, values]) => result.flatMap(combination => values.map(value => ({ ...combination, [name]: value }))),
     [{}],
   )
+
+/** Only a question that stands alone, outside a list, may go without a reason. */
+const resolveWhatIfs = (
+  definitions: WhatIfDefinition | readonly WhatIfDefinition[] = [],
+  names: LabNames,
+  listPath: DefinitionPath,
+): readonly WhatIfQuestion[] =>
+  [definitions].flat().map(({ ask, change, why = null, truth }, index) => {
+    const isListed = Array.isArray(definitions)
+    const path = isListed ? [...listPath, index] : listPath
+    if (isListed && why === null) throw new LabError(path, 'this question has no reason; add "why" and "truth".')
+    if (why !== null && truth === undefined)
+      throw new LabError(path, 'nothing tests this reason; add a condition under "truth".')
+    return {
+      ask,
+      change: withLabErrorPath([...path, 'change'], () => parseChange(change, names)),
+      why,
+      truth: truth === undefined ? null : parseConditionAtPath(truth, names, [...path, 'truth']),
+      path,
+    }
+  })
 
 const resolvePrediction = (
   definition: PredictionDefinition,

@@ -4,19 +4,11 @@ import { formatPercent } from '../../kernel/format-number.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { NodeState } from '../../sim/world.ts'
 import { timeUnitOf } from '../definition/time-unit.ts'
-import { type Command, verbOf } from '../language/command.ts'
+import { type Command, type CommandOf, verbOf } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
 import type { NodeSetExpression } from '../language/node-set.ts'
 import { possessiveOf } from '../naming/names.ts'
-import {
-  type CommandOf,
-  cutWords,
-  type FaultWords,
-  healWords,
-  linkWords,
-  messageWords,
-  type Naming,
-} from './link-words.ts'
+import { cutWords, type FaultWords, healWords, linkWords, messageWords, type Naming } from './link-words.ts'
 
 export interface FaultKind<Strike extends Command = Command, Repair extends Command = Command> {
   /** As `verbOf` gives them. They are equal if one verb does both, as `slow(n1 0)` ends `slow(n1 20)`. */

@@ -3,14 +3,12 @@ import type { MessageId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { Lab } from '../definition/lab.ts'
-import type { Command } from '../language/command.ts'
+import type { CommandOf } from '../language/command.ts'
 import type { LinkSides } from '../language/link-text.ts'
 import type { MessageSelector } from '../language/message-selector.ts'
 import type { NodeSetExpression } from '../language/node-set.ts'
 import { nameOfEnd, namesOf, takesPlural } from '../naming/names.ts'
 import { formatSentence } from '../story/sentence.ts'
-
-export type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 
 export interface FaultWords {
   /** As a list offers it: `kill n1`. */

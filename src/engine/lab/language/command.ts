@@ -71,7 +71,9 @@ export type Command =
   /** Adds a rule to that routine. `situation` is a `Situation.id`, or null for the next situation that has no rule. */
   | { readonly verb: 'choose'; readonly choice: string; readonly situation: string | null }
 
-export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
+export type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
+
+export type RequestCommand = CommandOf<'request'>
 
 export const isHealOfAllLinks = (command: Command): boolean => command.verb === 'heal' && command.sides.length === 0
 

@@ -56,7 +56,7 @@ const SCALE_COLUMNS = 4
 
 /** Covers the intervals from `first` up to but not including `end`. */
 const arrivalsOf = (run: RunView, rate: RateSeries, first: number, end: number): LoadSeries['arrivals'] => {
-  const nodes = rate.measure.of ? resolveNodeSetLeniently(rate.measure.of, run) : [...run.servers, ...run.clients]
+  const nodes = rate.measure.of ? resolveNodeSetLeniently(rate.measure.of, run) : run.nodes
   const intervals = run.rateChartCounts.get(rate)?.filter(({ interval }) => first <= interval && interval < end)
   return new Map(
     intervals?.map(({ interval, counts }) => [

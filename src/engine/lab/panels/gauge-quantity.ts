@@ -3,8 +3,8 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMisleading } from '../definition/departures.ts'
 import { type DefinitionPath, withLabErrorPath } from '../definition/lab-error.ts'
 import type { GaugeOperandDefinition, GaugeQuantityDefinition } from '../definition/panels/gauges-schema.ts'
+import { parseConditionAtPath } from '../definition/resolve-tasks.ts'
 import type { Condition } from '../language/condition.ts'
-import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasureExpression } from '../language/measure-expression.ts'
 import { replaceWildcardWithNode } from '../language/wildcard.ts'
@@ -28,7 +28,7 @@ const parseGaugeCondition = (
   text: string,
   { names, wildcardNode }: GaugeCompileContext,
   path: DefinitionPath,
-): Condition => withLabErrorPath(path, () => parseCondition(replaceWildcardWithNode(text, wildcardNode), names))
+): Condition => parseConditionAtPath(replaceWildcardWithNode(text, wildcardNode), names, path)
 
 const deliveredBytes = ({ cause }: TraceEvent): number => (cause.type === 'deliver' ? cause.message.info.bytes : 0)
 

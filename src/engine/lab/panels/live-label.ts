@@ -12,7 +12,7 @@ import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/l
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import { QUANTITY_UNITS } from '../definition/panels/vocabulary.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
-import { parseCondition } from '../language/condition-text.ts'
+import { parseConditionAtPath } from '../definition/resolve-tasks.ts'
 import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { replaceWildcardWithNode } from '../language/wildcard.ts'
 import { nodeFieldLabel } from '../naming/node-field.ts'
@@ -196,9 +196,7 @@ const compileAlternative = (
   const parse = (field: string, source: string | undefined) =>
     source === undefined
       ? null
-      : withLabErrorPath([...path, field], () =>
-          parseCondition(replaceWildcardWithNode(source, wildcardNode), lab.names),
-        )
+      : parseConditionAtPath(replaceWildcardWithNode(source, wildcardNode), lab.names, [...path, field])
   const condition = parse('when', when)
   const latestCondition = parse('latest', latest)
   const parts = splitPlaceholders(text).map(

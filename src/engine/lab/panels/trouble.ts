@@ -6,6 +6,7 @@ import { deadOrGone, displayNameOf, takesPlural } from '../naming/names.ts'
 import { withNodeLabels } from '../naming/node-labels.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { TintedLabel } from './label.ts'
+import { isCutBothWays } from './links.ts'
 
 export type Trouble = 'dead' | 'frozen' | 'cut off'
 
@@ -32,9 +33,7 @@ export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
   }
   const others = run.servers.filter(other => other !== node)
   if (run.lab.departures && others.length === 1 && isLeftAlone(run, node, others[0]!)) return undefined
-  return others.length > 0 && others.every(other => run.isCut(node, other) && run.isCut(other, node))
-    ? 'cut off'
-    : undefined
+  return others.length > 0 && others.every(other => isCutBothWays(run, node, other)) ? 'cut off' : undefined
 }
 
 /** A lesson's key pauses a node, whereas the learner's own fault freezes it. */
@@ -72,7 +71,7 @@ const describeCutsAmong = (run: RunView, nodes: readonly NodeId[]): readonly str
     pair.some(node => run.servers.includes(node)) ||
     run.contacts.some(({ from, to }) => pair.includes(from) && pair.includes(to))
   const lostBy = (node: NodeId): readonly NodeId[] =>
-    nodes.filter(other => other !== node && run.isCut(node, other) && run.isCut(other, node) && mayTalk([node, other]))
+    nodes.filter(other => other !== node && isCutBothWays(run, node, other) && mayTalk([node, other]))
   const [lost = []] = nodes.map(lostBy).sort((a, b) => b.length - a.length)
   if (lost.length === 0) return []
   const side = nodes.filter(node => lostBy(node).join() === lost.join())
@@ -109,7 +108,7 @@ const hasLeftInSetup = ({ story, lab }: RunView, node: NodeId): boolean => {
 
 /** Clauses about the present crashes, freezes and cuts, without the trouble of the machines in `drawn`. */
 export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readonly string[] => {
-  const nodes = [...run.servers, ...run.clients]
+  const { nodes } = run
   const troubled = nodes.filter(node => troubleOf(run, node) !== undefined)
   const undrawn = troubled.filter(
     node => !drawn.includes(node) && !isStoppedSilently(run, node) && !hasLeftInSetup(run, node),

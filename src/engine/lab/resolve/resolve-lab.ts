@@ -2,7 +2,7 @@ import { findPathToPrototypeKey, reservedNameMessage } from '../../kernel/reserv
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { labDefaults } from '../definition/defaults.ts'
-import type { Knob, Lab, LabKeyBinding, ProtocolRegistry, Workload } from '../definition/lab.ts'
+import type { Knob, Lab, LabKeyBinding, ProtocolRegistry, ResourcePrice, Workload } from '../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import { labHash } from '../definition/lab-hash.ts'
 import type { LabDefinition, WorkloadDefinition } from '../definition/lab-schema.ts'
@@ -16,10 +16,10 @@ import {
   resolveNodes,
 } from '../definition/resolve-nodes.ts'
 import { resolveRoles } from '../definition/resolve-roles.ts'
-import { resolvePredictionsGoalsAndClaims } from '../definition/resolve-tasks.ts'
-import { parseCondition } from '../language/condition-text.ts'
+import { parseConditionAtPath, resolvePredictionsGoalsAndClaims } from '../definition/resolve-tasks.ts'
 import { parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames, NodeNames } from '../language/lab-names.ts'
+import { parseLinks } from '../language/link-text.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { namedResultsOf } from '../results/named-results.ts'
@@ -28,7 +28,6 @@ import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { labelsOfChoices, withOperatedMachines } from './resolve-machine.ts'
 import { resolveNetwork } from './resolve-network.ts'
-import { resolvePrices } from './resolve-prices.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { validateExperiment } from './validate-experiment.ts'
 import { validateMachines } from './validate-machines.ts'
@@ -81,7 +80,7 @@ const rejectReservedNames = (definition: LabDefinition): void => {
 const resolveRefusal = ({ refusals }: LabDefinition, letter: string, names: LabNames): LabKeyBinding['refusal'] => {
   const refusal = refusals?.[letter]
   if (refusal === undefined) return null
-  return { ...refusal, when: withLabErrorPath(['refusals', letter, 'when'], () => parseCondition(refusal.when, names)) }
+  return { ...refusal, when: parseConditionAtPath(refusal.when, names, ['refusals', letter, 'when']) }
 }
 
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKeyBinding[] =>
@@ -165,6 +164,20 @@ const resolveHosts = (
       return [host, client]
     }),
   )
+
+const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly ResourcePrice[] =>
+  Object.entries(prices ?? {}).map(([id, price]) => {
+    const path = ['prices', id]
+    const links = 'links' in price ? price.links : []
+    const nodes = 'nodes' in price ? price.nodes : []
+    return {
+      id,
+      usdPerUnit: price.usd,
+      unit: price.per,
+      links: links.flatMap((text, index) => withLabErrorPath([...path, 'links', index], () => parseLinks(text, names))),
+      nodes: parseStaticNodeSets(nodes, names, [...path, 'nodes']),
+    }
+  })
 
 const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']): Lab['addresses'] =>
   Object.fromEntries(

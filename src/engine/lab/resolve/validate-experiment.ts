@@ -4,7 +4,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { DefinitionPath } from '../definition/lab-error.ts'
 import { LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { PanelDefinition } from '../definition/panels/panel-schema.ts'
-import { parseCondition } from '../language/condition-text.ts'
+import { parseConditionAtPath } from '../definition/resolve-tasks.ts'
 import { parseMessageSelector } from '../language/message-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
@@ -66,7 +66,7 @@ export const validateExperiment = (lab: Lab): void => {
   for (const text of Object.keys(messages))
     withLabErrorPath(['handsOn', 'messages', text], () => parseMessageSelector(text, names))
   for (const [name, { to, when }] of Object.entries(repairs)) {
-    if (when !== undefined) withLabErrorPath(['handsOn', 'repairs', name, 'when'], () => parseCondition(when, names))
+    if (when !== undefined) parseConditionAtPath(when, names, ['handsOn', 'repairs', name, 'when'])
     requireOneOf(name, Object.keys(names.knobs), 'knob', ['repairs', name])
     requireOneOf(to, names.knobs[name]!, 'value', ['repairs', name, 'to'])
     if (!knobs.some(knob => knob.name === name && knob.canChangeDuringRun))

@@ -15,9 +15,12 @@ const listFirstThree = (texts: readonly string[]): string =>
   `${texts.slice(0, 3).join(', ')}${texts.length > 3 ? `, and ${texts.length - 3} more` : ''}`
 
 const describeOperation = (op: Operation, c: ConditionOf<'operation'>): string => {
-  const gaveUp = hasGivenUp(op)
   const status =
-    op.outcome === 'unknown' ? (gaveUp ? 'has no answer and gave up' : 'has no answer yet') : `ended ${op.outcome}`
+    op.outcome === 'unknown'
+      ? hasGivenUp(op)
+        ? 'has no answer and gave up'
+        : 'has no answer yet'
+      : `ended ${op.outcome}`
   const showsValue = c.value !== undefined && (op.outcome === 'ok' || !isRead(op))
   const value = showsValue ? ` with the value ${formatScriptValue(isRead(op) ? op.output : op.input)}` : ''
   const server = c.servedBy && op.servedBy ? ` at ${op.servedBy}` : ''

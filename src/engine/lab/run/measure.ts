@@ -1,4 +1,5 @@
 import { intendedValueOf, mayHaveReplacedValue } from '../../check/linearization/explain.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
 import {
@@ -10,10 +11,11 @@ import {
   type Operation,
 } from '../../kernel/operation.ts'
 import { mean, sum } from '../../kernel/sum.ts'
+import { HOUR_MS } from '../../kernel/time.ts'
+import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { ResourcePrice } from '../definition/lab.ts'
 import { MEASURES, type MeasureExpression, type Statistic } from '../language/measure-expression.ts'
 import { type NodeSetContext, resolveNodeSetLeniently } from '../language/node-set.ts'
-import { costSoFarUsd } from './cost.ts'
 import type { CountsByNode, RunCounters } from './counters.ts'
 
 export interface MeasureContext extends NodeSetContext {
@@ -75,8 +77,7 @@ export const stalenessOfReadsMs = (
   history: History,
   includes: (op: Operation) => boolean = () => true,
 ): readonly number[] => {
-  const writes = new Map<string, Operation[]>()
-  for (const op of history) if (mayHaveReplacedValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
+  const writes = groupBy(history.filter(mayHaveReplacedValue), op => op.key)
   return history
     .filter(op => isRead(op) && op.outcome === 'ok' && includes(op))
     .map(op => stalenessUs(op, writes.get(op.key) ?? []) / 1000)
@@ -100,9 +101,9 @@ const countsOf = (counts: CountsByNode, isIncluded: NodeFilter): readonly number
     .filter(isIncluded)
     .map(node => counts[node]!)
 
-const factsOf = (label: string | undefined, context: MeasureContext, isIncluded: NodeFilter): readonly number[] => {
+const factsOf = (label: string | undefined, nodes: readonly NodeId[], context: MeasureContext): readonly number[] => {
   const amounts: number[] = []
-  for (const node of [...context.servers, ...context.clients].filter(isIncluded))
+  for (const node of nodes)
     for (const fact of context.view(node).facts)
       if (fact.label === label && fact.amount !== undefined) amounts.push(fact.amount)
   return amounts
@@ -122,6 +123,22 @@ export const HISTORY_ONLY_MEASURES: readonly MeasureExpression['name'][] = [
 
 const waitingTimesInSeconds = (history: History, nowUs: number): readonly number[] =>
   history.filter(isAwaitingReply).map(op => (nowUs - op.invokedUs) / 1e6)
+
+/** In the price's unit. */
+const usageOf = (price: ResourcePrice, counters: RunCounters, context: MeasureContext): number => {
+  switch (price.unit) {
+    case 'GB': {
+      const ends = price.links.map(link => link.split('>'))
+      return sum(ends.map(([from = '', to = '']) => counters.linkBytes[from]?.[to] ?? 0)) / 1e9
+    }
+    case 'hour': {
+      const facts = price.nodes.map(node => context.view(node).facts.find(({ label }) => label === FACT_LABELS.cpu))
+      return sum(facts.map(cpu => cpu?.amount ?? 0)) / HOUR_MS
+    }
+    case 'million':
+      return sum(price.nodes.map(node => counters.receivedRequests[node] ?? 0)) / 1e6
+  }
+}
 
 const COUNTER_BY_MEASURE = {
   messages: (counters: RunCounters) => counters.sentMessages,
@@ -149,6 +166,7 @@ export const samplesOfMeasure = (
   // Filtered on demand: a measure may be evaluated after every event, and many do not need the history at all.
   const selectedHistory = (): History =>
     selectedNodes === undefined ? history : history.filter(op => isIncluded(op.client))
+  const includedNodes = (): readonly NodeId[] => [...context.servers, ...context.clients].filter(isIncluded)
   switch (expression.name) {
     case 'operations':
       return onePerOperation(selectedHistory())
@@ -174,20 +192,19 @@ export const samplesOfMeasure = (
     case 'attempts':
       return attemptsOf(counters, isIncluded)
     case 'fact':
-      return factsOf(expression.fact, context, isIncluded)
+      return factsOf(expression.fact, includedNodes(), context)
     case 'ttl':
-      return [...context.servers, ...context.clients]
-        .filter(isIncluded)
+      return includedNodes()
         .flatMap(node => context.remainingTtlsUs(node))
         .map(us => us / 1e6)
     case 'clock':
-      return [...context.servers, ...context.clients].filter(isIncluded).map(node => context.clockErrorUs(node) / 1000)
+      return includedNodes().map(node => context.clockErrorUs(node) / 1000)
     case 'backlog':
-      return [...context.servers, ...context.clients].filter(isIncluded).map(node => context.backlogUs(node) / 1000)
+      return includedNodes().map(node => context.backlogUs(node) / 1000)
     case 'cost':
       return (context.prices ?? [])
         .filter(({ id }) => expression.price === undefined || id === expression.price)
-        .map(price => costSoFarUsd(price, counters, context))
+        .map(price => price.usdPerUnit * usageOf(price, counters, context))
     case 'downtime':
       return context.clients.filter(isIncluded).map(node => context.yearlyDowntimeMs(node))
     case 'term':

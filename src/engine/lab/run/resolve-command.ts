@@ -9,7 +9,7 @@ import { nameOfChoice } from '../definition/choice.ts'
 import { nextKnobValue } from '../definition/knob-settings.ts'
 import type { Lab } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
-import type { Command } from '../language/command.ts'
+import type { Command, CommandOf } from '../language/command.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import { linkPropertyDeclarations } from '../language/link-properties.ts'
 import { linksBetween } from '../language/link-text.ts'
@@ -26,7 +26,6 @@ type Resolution =
 export const isTargetMissing = (result: Resolution): result is ActionRefusal =>
   'cause' in result && (result.cause.kind === 'no-node' || result.cause.kind === 'no-message')
 
-type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 type Found<T> = { readonly found: T } | ActionRefusal
 
 const nodesOf = (
@@ -281,7 +280,7 @@ export const resolveCommand = (command: Command, run: RunView): Resolution => {
     case 'message':
       return resolveMessage(command, run)
     case 'address': {
-      const node = run.servers.concat(run.clients).find(id => id === command.node) ?? null
+      const node = run.nodes.find(id => id === command.node) ?? null
       return { acts: [{ act: 'address', address: command.address, node }] }
     }
     case 'operate':

@@ -178,6 +178,10 @@ export class RunView implements ConditionContext {
   get clients(): readonly NodeId[] {
     return this.run.constants.clients
   }
+  /** The servers, and then the clients. */
+  get nodes(): readonly NodeId[] {
+    return [...this.servers, ...this.clients]
+  }
   get replicas(): readonly NodeId[] {
     return this.run.constants.replicas
   }
@@ -191,6 +195,9 @@ export class RunView implements ConditionContext {
   /** The node's options as they are now, which a knob may have changed. Defaults are not filled in. */
   config(node: NodeId): object {
     return Object(this.world.nodes[node]?.config ?? this.spec.nodes.find(({ id }) => id === node)?.config)
+  }
+  operation(id: unknown): Operation | undefined {
+    return this.history.findLast(op => op.id === id)
   }
   fact(node: NodeId, label: string): Fact | undefined {
     return this.view(node).facts.find(fact => fact.label === label)

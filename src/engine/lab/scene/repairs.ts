@@ -1,6 +1,6 @@
 import type { Lab } from '../definition/lab.ts'
 import { repairOf } from '../faults/fault-table.ts'
-import type { Command } from '../language/command.ts'
+import { type Command, isHealOfAllLinks } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { linksBetween } from '../language/link-text.ts'
 import { type NodeSetExpression, resolveNodeSetLeniently, resolveStaticEntry } from '../language/node-set.ts'
@@ -9,7 +9,7 @@ import type { RunView } from '../run/run-view.ts'
 export const isRepairOf = (fault: Command, later: Command): boolean => {
   const repair = repairOf(fault)
   if (repair === null) return false
-  if (later.verb === 'heal' && later.sides.length === 0) return fault.verb === 'cut'
+  if (isHealOfAllLinks(later)) return fault.verb === 'cut'
   if (later.verb === 'message') return later.do === 'release' && fault.verb === 'message'
   return formatCommand(later.verb === 'restart' ? { ...later, disk: 'kept' } : later) === formatCommand(repair)
 }

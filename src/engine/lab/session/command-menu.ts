@@ -2,6 +2,7 @@ import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import { canGarble } from '../../sim/simulator.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import { nodeNameOf } from '../naming/node-labels.ts'
+import { isCutBothWays } from '../panels/links.ts'
 import { describeCommand } from '../run/tell-command.ts'
 import type { LabSession } from './session.ts'
 
@@ -70,9 +71,7 @@ const nodeMenuItems = (session: LabSession, node: NodeId): readonly CommandMenuI
 }
 
 const isIsolated = (session: LabSession, node: NodeId): boolean =>
-  [...session.servers, ...session.clients].every(
-    other => other === node || (session.isCut(node, other) && session.isCut(other, node)),
-  )
+  session.nodes.every(other => other === node || isCutBothWays(session, node, other))
 
 const LIE_LABELS: ReadonlyMap<string, string> = new Map([
   ['silent', 'make it go silent'],

@@ -51,7 +51,7 @@ export const declaredNounOf = (message: MessageRecord, run: RunView): string | u
  */
 const meaningOf = (message: MessageRecord, view: RunView): string => {
   const { from, info, sentAt } = message
-  const op = view.history.findLast(({ id }) => id === info.op)
+  const op = view.operation(info.op)
   const noun = nounOfPurpose(message, view.lab)
   if (op?.client === from && info.purpose === 'request')
     return (op.kind === 'read' || op.kind === 'write') && !hasWorkload(view.lab, from) ? op.kind : noun
@@ -73,7 +73,7 @@ export const nameOfMessage = (message: MessageRecord, view: RunView): string => 
 const dropOf = (selector: MessageSelector): readonly Command[] => [{ verb: 'message', do: 'drop', selector }]
 
 const jobOf = ({ from, to, info }: Flight, traffic: Traffic): string => {
-  const isRead = traffic.view.history.findLast(({ id }) => id === info.op)?.kind === 'read'
+  const isRead = traffic.view.operation(info.op)?.kind === 'read'
   return `${roleOf(from, traffic)} ${roleOf(to, traffic)} ${info.purpose} ${isRead}`
 }
 

@@ -117,7 +117,7 @@ export const cutsOf = (rehearsal: PlayedStory, run: RunView): readonly OfferedFa
     .map(({ label, cut }) => (isWhollyCut(cut, run) ? healOf(cut, run) : offerOf('fault', label, cut)))
 
 const networkRepairsOf = (run: RunView): readonly OfferedFault[] => {
-  const nodes = [...run.servers, ...run.clients]
+  const { nodes } = run
   const cuts = presentCutsOf(run)
   const known = new Set(cuts.flatMap(cut => linksOfCut(cut, run)).map(String))
   const hasOthers = nodes.some(from => nodes.some(to => run.isCut(from, to) && !known.has(`${[from, to]}`)))

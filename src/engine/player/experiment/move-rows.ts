@@ -37,7 +37,7 @@ const machinesOf = (command: Command, run: RunView): string => {
 
 /** The links that are cut now, and that the command would heal. */
 export const healedBy = ({ sides, oneWay }: Extract<Command, { readonly verb: 'heal' }>, run: RunView): string => {
-  const nodes = [...run.servers, ...run.clients]
+  const { nodes } = run
   const links =
     sides.length > 0
       ? linksOfCut({ verb: 'cut', sides, oneWay }, run)

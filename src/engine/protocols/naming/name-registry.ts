@@ -29,6 +29,7 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeMappingOption, numberOption } from '../options.ts'
+import { jitteredInterval } from '../shared/anti-entropy.ts'
 import { parseNameValuePairs, valuesPairedWithName } from '../shared/name-value.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import {
@@ -183,8 +184,7 @@ const gossip = ({ disk, memory }: Registry, out: Out): void => {
 }
 
 const armGossip = ({ config: { gossipMs } }: Memory, out: Out): void => {
-  // Jitter of ±10 %, so that the registries do not synchronise.
-  if (gossipMs > 0) out.setTimer('gossip', { minUs: Math.round(gossipMs * 900), maxUs: Math.round(gossipMs * 1100) })
+  if (gossipMs > 0) out.setTimer('gossip', jitteredInterval(gossipMs))
 }
 
 const receiveGossip = (state: Registry, heartbeats: readonly InstanceHeartbeat[], now: number, out: Out): void => {

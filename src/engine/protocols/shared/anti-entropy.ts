@@ -51,7 +51,7 @@ export const createReplyToDigests = (
 }
 
 /** `intervalMs` with 10% jitter either way, so that the nodes' rounds of anti-entropy do not synchronise. */
-const jitteredInterval = (intervalMs: number): TimerRange => ({
+export const jitteredInterval = (intervalMs: number): TimerRange => ({
   minUs: Math.round(intervalMs * 900),
   maxUs: Math.round(intervalMs * 1100),
 })

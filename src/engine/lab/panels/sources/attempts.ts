@@ -58,8 +58,8 @@ const EMPTY: AttemptsState = { attempts: [], earlier: 0 }
 
 const opOf = ({ request }: Attempt): string | undefined => request.message.info.op
 
-export const withInput = (template: string, { info }: MessageRecord, { history }: RunView): string =>
-  template.replace('{input}', () => formatStoredValue(history.findLast(({ id }) => id === info.op)?.input ?? null))
+export const withInput = (template: string, { info }: MessageRecord, run: RunView): string =>
+  template.replace('{input}', () => formatStoredValue(run.operation(info.op)?.input ?? null))
 
 export const unreadLabelOf = (message: MessageRecord, run: RunView): TintedLabel | undefined =>
   isUnread(message, run) ? { text: 'unread', tint: 'dim' } : undefined

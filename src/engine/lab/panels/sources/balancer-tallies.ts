@@ -81,7 +81,7 @@ const withEffect = (
     return withResult(before, op, from, isOk ? 'served' : 'lost')
   }
   if (purpose !== 'request' || !servers.includes(to)) return before
-  const operation = run.history.findLast(({ id }) => id === op)
+  const operation = run.operation(op)
   const isNew = sentMessageOf(effect, event) && operation && isAwaitingReply(operation)
   const state = isNew ? { ...before, open: [...before.open, { op, server: to, sentAt }] } : before
   return effect.type === 'lost' ? withResult(state, op, to, 'lost') : state

@@ -2,10 +2,9 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
-import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
-import { parseCondition } from '../../language/condition-text.ts'
+import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import { replaceWildcardWithNode } from '../../language/wildcard.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -93,7 +92,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   const knowsByNode = new Map(
     parseStaticNodeSet(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
-      withLabErrorPath([...path, 'knows'], () => parseCondition(replaceWildcardWithNode(knows, node), lab.names)),
+      parseConditionAtPath(replaceWildcardWithNode(knows, node), lab.names, [...path, 'knows']),
     ]),
   )
   return {

@@ -1,5 +1,4 @@
 import type { LogEntryDetails } from '../../../kernel/details.ts'
-import { isWrite } from '../../../kernel/operation.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { hasNote, type TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
@@ -124,7 +123,7 @@ export const formatLogEntry = (
   const { op, kind, key, input } = command
   const client = style === 'client' ? history.findLast(({ id }) => id === op)?.client : undefined
   if (client !== undefined) return nodeLabelOf(lab, client)
-  return isWrite(command) ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
+  return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 
 export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (

@@ -42,7 +42,7 @@ export const textOf = (message: MessageRecord, event: TraceEvent, run: RunView):
   const { valueLabels, departures } = run.lab
   const { purpose, op } = message.info
   const word = message.info.word?.replace(IDEMPOTENCY_KEY, '') ?? (departures && gistOf(message, event, run))
-  const operation = op && run.history.findLast(({ id }) => id === op)
+  const operation = op && run.operation(op)
   const wording = purpose === 'request' && operation && lookup(valueLabels, `${operation.kind} ${word}`)
   if (wording) return wording
   // A request that serves no client, such as a probe, has a value that means nothing to the learner.

@@ -3,11 +3,11 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
-import { type DefinitionPath, LabError, withLabErrorPath } from '../../definition/lab-error.ts'
+import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { possibleProtocols } from '../../definition/possible-protocols.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
-import { parseCondition } from '../../language/condition-text.ts'
+import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import { valueWithNodeLabels } from '../../naming/node-labels.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -122,7 +122,7 @@ const compileArrow = (
   const liveLabel = compileLiveLabel(arrow.label, lab, [...path, 'label'])
   const above = compileLiveLabel(arrow.above, lab, [...path, 'above'])
   const { stopped } = arrow
-  const condition = stopped && withLabErrorPath([...path, 'stopped'], () => parseCondition(stopped, lab.names))
+  const condition = stopped && parseConditionAtPath(stopped, lab.names, [...path, 'stopped'])
   return (run, pageContext) => {
     const label = liveLabel(run, pageContext)
     if (label === undefined) return undefined

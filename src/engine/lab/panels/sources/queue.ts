@@ -294,7 +294,7 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
           }),
         )
       const labelOf = (op: string, tint: Tint): TintedLabel => {
-        const text = textOf(run.history.findLast(({ id }) => id === op)?.input ?? '')
+        const text = textOf(run.operation(op)?.input ?? '')
         return { text, tint: (tint === 'plain' || tint === 'cyan' ? pageContext.colourOf(text) : undefined) ?? tint }
       }
       const scene = {

@@ -19,6 +19,7 @@ import { troubleLabelOf } from '../trouble.ts'
 import {
   latestRequestIfFailed,
   type ObservedQuorumOperation,
+  operationsOnKey,
   overlapOf,
   quorumOperationsAfterEvent,
 } from './quorum-operations.ts'
@@ -143,12 +144,7 @@ const latestWriteAndRead = (
   key: string,
   { operations = [] }: DisksState,
 ): readonly (ObservedQuorumOperation | undefined)[] => {
-  const current = operations
-    .filter(({ clientOp }) => clientOp.key === key)
-    .map(operation => ({
-      ...operation,
-      clientOp: run.history.findLast(({ id }) => id === operation.clientOp.id) ?? operation.clientOp,
-    }))
+  const current = operationsOnKey(operations, key, run)
   const write = current.findLast(({ clientOp }) => !isRead(clientOp))
   const last = current.at(-1)
   return [write, last === write ? undefined : last]

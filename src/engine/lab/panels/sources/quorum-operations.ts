@@ -13,7 +13,7 @@ export interface StampedValue {
 }
 
 export interface ObservedQuorumOperation {
-  /** The operation as it was when it reached the coordinator. For its current outcome, look it up in the history. */
+  /** The operation as it was when it reached the coordinator. `operationsOnKey` brings it up to date. */
   readonly clientOp: Operation
   readonly coordinator: NodeId
   /** R for a read, W for a write. */
@@ -66,6 +66,16 @@ export const latestRequestIfFailed = ({ history }: RunView, client: NodeId | und
   return op === undefined || op.outcome === 'ok' || isAwaitingReply(op) ? undefined : op
 }
 
+/** With the outcomes that they have now. */
+export const operationsOnKey = (
+  operations: readonly ObservedQuorumOperation[],
+  key: string,
+  run: RunView,
+): readonly ObservedQuorumOperation[] =>
+  operations
+    .filter(({ clientOp }) => clientOp.key === key)
+    .map(operation => ({ ...operation, clientOp: run.operation(operation.clientOp.id) ?? operation.clientOp }))
+
 const hasNoteAbout = (effects: TraceEvent['effects'], text: string, op: RequestId): boolean =>
   effects.some(
     effect => effect.type === 'note' && effect.text === text && (effect.data as { op?: RequestId }).op === op,
@@ -114,7 +124,7 @@ const afterCoordinatorEvent = (
 
 const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): ObservedQuorumOperation | undefined => {
   const quorum = run.details(coordinator).quorum
-  const clientOp = run.history.findLast(({ id }) => id === op)
+  const clientOp = run.operation(op)
   if (quorum === undefined || clientOp === undefined) return undefined
   // The request has only just arrived. If it is not pending, the coordinator has served it without asking others.
   const hasStoodIn = quorum.isSloppy && quorum.suspects.length > 0

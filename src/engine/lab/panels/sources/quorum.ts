@@ -18,6 +18,7 @@ import {
   heldBy,
   latestRequestIfFailed,
   type ObservedQuorumOperation,
+  operationsOnKey,
   overlapOf,
   quorumOperationsAfterEvent,
   type StampedValue,
@@ -56,12 +57,7 @@ const createContext = (
   hasVersions: boolean,
 ): QuorumContext => {
   const key = allOperations.at(-1)?.clientOp.key ?? 'x'
-  const forKey = allOperations
-    .filter(({ clientOp }) => clientOp.key === key)
-    .map(operation => ({
-      ...operation,
-      clientOp: run.history.findLast(({ id }) => id === operation.clientOp.id) ?? operation.clientOp,
-    }))
+  const forKey = operationsOnKey(allOperations, key, run)
   // Leave out the oldest operations if they ended before the learner began to watch.
   const first = forKey.findIndex(
     ({ clientOp }) => (clientOp.returnedUs ?? clientOp.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
@@ -234,8 +230,7 @@ const verdictOf = ({ run, write }: QuorumContext, read: ObservedQuorumOperation)
     return { text: overlap?.length === 0 ? ' ✗ stale: no overlap' : ' ✗ stale', tint: 'bad' }
   if (hasStoodIn(read)) return WITHOUT_QUORUM
   if (write === undefined || write.clientOp.outcome === 'fail' || hasStoodIn(write)) return { text: '' }
-  const hasGivenUp = hasFailed(write.clientOp)
-  if (overlap === undefined) return { text: hasGivenUp ? '' : ' during the write', tint: 'dim' }
+  if (overlap === undefined) return { text: hasFailed(write.clientOp) ? '' : ' during the write', tint: 'dim' }
   if (!isSameJson(output, write.clientOp.input)) return { text: '' }
   if (overlap.length > 0) return { text: ' ✓ the quorums overlap', tint: 'ok' }
   if (read.quorumMembers.every(node => write.repaired.includes(node)))

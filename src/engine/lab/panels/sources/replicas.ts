@@ -29,7 +29,6 @@ import {
   quorumOperationsAfterEvent,
   unreachableReason,
 } from './quorum-operations.ts'
-import { roleLineOf } from './replica-role.ts'
 
 type Definition = PanelDefinitionOf<'replicas'>
 
@@ -115,7 +114,7 @@ const wiresOf = (
   const walls = wallsOf(run, nodes)
   const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {
     const { info } = message
-    const op = info.purpose === 'replicate' ? run.history.findLast(({ id }) => id === info.op) : undefined
+    const op = info.purpose === 'replicate' ? run.operation(info.op) : undefined
     const text = op
       ? isRead(op)
         ? 'repair'
@@ -236,6 +235,23 @@ const compileRequests = (
 const hasOnlyGrown = (previous: Version | undefined, current: Version | undefined): boolean => {
   const [before, now] = [previous?.value, current?.value]
   return Array.isArray(before) && Array.isArray(now) && before.every(item => now.some(other => isSameJson(item, other)))
+}
+
+/** Blank for a machine that is alone or dead, and in a store without a leader. */
+const roleLineOf = (run: RunView, node: NodeId, countdowns: Countdowns | undefined): ReplicaLine => {
+  if (run.status(node) === 'paused') return run.lab.departures ? BLANK : { text: 'frozen', tint: 'bad' }
+  const { role } = run.view(node)
+  if (run.status(node) === 'down' || run.servers.length === 1 || role === 'replica') return BLANK
+  if (LEADING_ROLES.includes(role)) return { text: 'leader', tint: 'highlight' }
+  if (role === 'candidate') return { text: run.lab.valueLabels.candidate ?? 'wants votes' }
+  const countdown = countdowns?.get(node)
+  if (countdown === undefined || countdown.firesUs < run.nowUs) return { text: 'follower', tint: 'dim' }
+  const leftUs = countdown.firesUs - run.nowUs
+  return {
+    text: `${(leftUs / 1e6).toFixed(1)} s`,
+    tint: 'blue',
+    timerLeft: leftUs / (countdown.firesUs - countdown.fromUs),
+  }
 }
 
 const compileBox = (

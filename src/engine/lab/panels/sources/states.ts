@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
-import { LabError, withLabErrorPath } from '../../definition/lab-error.ts'
+import { LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseCondition } from '../../language/condition-text.ts'
+import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -26,10 +26,7 @@ export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitio
         name,
         row,
         column,
-        when:
-          when === undefined
-            ? undefined
-            : withLabErrorPath([...statePath, 'when'], () => parseCondition(when, lab.names)),
+        when: when === undefined ? undefined : parseConditionAtPath(when, lab.names, [...statePath, 'when']),
         notes: notes.map((note, index) => compileLiveLabel(note, lab, [...statePath, 'notes', index])),
       }
     }),

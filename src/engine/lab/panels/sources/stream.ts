@@ -51,9 +51,6 @@ interface Ends {
 const EMPTY: StreamState = { rows: [], earlier: 0 }
 const ACKED: TintedLabel = { text: 'acked', tint: 'ok' }
 
-const operationOf = (op: unknown, run: RunView): RunView['history'][number] | undefined =>
-  run.history.findLast(({ id }) => id === op)
-
 /** A copy that the network makes is drawn as a second arrival of its original. */
 const withArrival = (rows: readonly Row[], message: MessageRecord): readonly Row[] => {
   const index = rows.findLastIndex(row => row.message?.id === message.id)
@@ -91,7 +88,7 @@ const senderCell = (row: Row, rows: readonly Row[], run: RunView, ends: Ends): E
   const attempt = { text: isRetry ? 'retries' : 'sends' }
   // Where acks have rows of their own, "timeout" would stand above the lost ack that caused it.
   if (isRetried && ends.label) return attempt
-  if (!isRetried && operationOf(op, run)?.outcome === 'ok')
+  if (!isRetried && run.operation(op)?.outcome === 'ok')
     return ends.label || (fate && fate !== 'arrived') ? attempt : ACKED
   if (isRetried || run.nowUs >= timerFiresUs) return { text: 'timeout', tint: 'highlight' }
   return (run.nowUs - message.sentUs) / (timerFiresUs - message.sentUs)
@@ -120,7 +117,7 @@ const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView, ends: Ends)
 }
 
 const nameOf = (op: unknown, run: RunView, ends: Ends): string =>
-  ends.label ?? formatStoredValue(operationOf(op, run)?.input ?? null)
+  ends.label ?? formatStoredValue(run.operation(op)?.input ?? null)
 
 /** A count is repeated for ever, so it gets a row only if it has news for the receiver. */
 const withCount = (rows: readonly Row[], message: MessageRecord, count = 0): readonly Row[] => {

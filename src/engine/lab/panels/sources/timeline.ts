@@ -4,9 +4,10 @@ import { sum } from '../../../kernel/sum.ts'
 import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import { hasOutdatedFigure, isMisleading } from '../../definition/departures.ts'
 import type { Lab } from '../../definition/lab.ts'
-import { type DefinitionPath, withLabErrorPath } from '../../definition/lab-error.ts'
+import type { DefinitionPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { isInNodeSet } from '../../language/node-set.ts'
@@ -145,9 +146,7 @@ const createMarkRecorder = (
 ): Recorder => {
   const labelOf = compileLiveLabel(text, lab, [...path, 'text'], node)
   const condition =
-    when === undefined
-      ? null
-      : withLabErrorPath([...path, 'when'], () => parseCondition(replaceWildcardWithNode(when, node), lab.names))
+    when === undefined ? null : parseConditionAtPath(replaceWildcardWithNode(when, node), lab.names, [...path, 'when'])
   // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
   // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)

@@ -1,6 +1,6 @@
-import { LabError, withLabErrorPath } from '../../definition/lab-error.ts'
+import { LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseCondition } from '../../language/condition-text.ts'
+import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
@@ -24,8 +24,7 @@ export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tre
       label: compileLabel(label, lab, [...nodePath, 'label'], { anyRun: definition.anyRun ?? false }),
       edge: edge === undefined ? undefined : compileLiveLabel(edge, lab, [...nodePath, 'edge']),
       notes: notes.map((note, row) => compileLiveLabel(note, lab, [...nodePath, 'notes', row])),
-      when:
-        when === undefined ? undefined : withLabErrorPath([...nodePath, 'when'], () => parseCondition(when, lab.names)),
+      when: when === undefined ? undefined : parseConditionAtPath(when, lab.names, [...nodePath, 'when']),
     }
   })
   return {

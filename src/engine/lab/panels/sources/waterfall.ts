@@ -317,7 +317,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
     picture: (run, pageContext, traces = []) => {
       const { departures } = run.lab
       const tracedRequests = traces.flatMap((trace, index): readonly TracedRequest[] => {
-        const operation = run.history.findLast(({ id }) => id === trace.op)
+        const operation = run.operation(trace.op)
         const endUs = operation?.returnedUs ?? operation?.gaveUpUs ?? run.nowUs
         const name = requestNames[index] ?? (departures && numberedName(trace, run, pageContext))
         // With other numbers, the second call may no longer be the one that the author has named.
