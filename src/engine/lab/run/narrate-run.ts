@@ -127,7 +127,7 @@ const narrateDelayedFault = (
   if (cause.type !== 'act') return story
   const template = lab.story[`after ${cause.kind.replace('message-', '')}`]
   const isAlreadyNarrated = (entry: CommandLogEntry): boolean =>
-    !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
+    entry.parentId === null && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
   const text = formatSentence(template, { node: cause.nodes.map(node => storyNameOf(lab, node)) })
   // Nodes that share a name are one machine, but each has an event of its own.

@@ -80,9 +80,10 @@ export interface CommandLogEntry {
    * schedules for later get the ids `2.0`, `2.1` and so on.
    */
   readonly id: string
-  /** True for a delayed command of a key, such as the heal in `cut(a|b) heal@500`. The cut is part of the press. */
-  readonly isScheduledByKeyPress: boolean
-  /** The `id` of the key press that scheduled the command, if any. */
+  /**
+   * The `id` of the key press, for a delayed command of a key such as the heal in `cut(a|b) heal@500`. The cut is part
+   * of the press, and has none.
+   */
   readonly parentId: string | null
   readonly command: ScheduledCommand
   readonly text: string

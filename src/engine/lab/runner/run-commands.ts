@@ -23,7 +23,6 @@ import { withActionEntry } from '../story/story.ts'
 const createLogEntry = (id: string, command: ScheduledCommand, parentId: string | null = null): CommandLogEntry => ({
   id,
   parentId,
-  isScheduledByKeyPress: parentId !== null,
   command,
   text: formatScheduledCommand(command),
   state: 'waiting',

@@ -14,7 +14,7 @@ const reachesGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): boolean 
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): string | null => {
   if (reachesGoal(lab, goal, run)) return null
   const result = runLab(lab, run)
-  const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
+  const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && entry.parentId === null)
   return [
     explainUnmetCondition(goal.when, result),
     ...skipped.map(({ text, refusal }) => `"${text}" was skipped: ${refusal?.refusalReason}`),
