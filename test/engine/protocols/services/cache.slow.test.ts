@@ -222,6 +222,14 @@ describe('the pictures', () => {
     expect(draw('path', config, script, atMs)).toMatch(path)
   })
 
+  test.each([
+    [1000, /9 s left\s+1, fetched 1 s ago/],
+    [2000, /8 s left\s+1, fetched 2 s ago/],
+    [9900, /#\.+ +<1 s left\s+1, fetched 10 s ago/],
+  ])('round the age of an entry and the time that it has left to the nearest second, at %i ms', (atMs, ttl) => {
+    expect(draw('ttl', {}, WARM, atMs)).toMatch(ttl)
+  })
+
   const rowsOf = picture =>
     picture
       .split('\n')

@@ -30,14 +30,18 @@ const displayName = ({ lab }: RunView, name: string): string => lookup(lab.displ
 /** A TTL of 3 s or more counts down in whole seconds, so that the digits do not flicker. */
 const isShownInWholeSeconds = ({ ttlUs }: RememberedTtlEntry): boolean => ttlUs >= 3e6
 
+/** The story states the age of a cached value, so that must not be almost a second off. Other entries count down. */
+const wholeSecondsOf = (us: number, { value }: RememberedTtlEntry, round: (seconds: number) => number): number =>
+  (value === undefined ? round : Math.round)(us / 1e6)
+
 const formatEntryTime = (us: number, entry: RememberedTtlEntry, round: (seconds: number) => number): string =>
-  isShownInWholeSeconds(entry) ? `${round(us / 1e6)} s` : formatDurationUs(us)
+  isShownInWholeSeconds(entry) ? `${wholeSecondsOf(us, entry, round) || '<1'} s` : formatDurationUs(us)
 
 const describeLastRefresh = (entry: RememberedTtlEntry | undefined, run: RunView): string => {
   if (entry?.refresh === undefined) return ''
   const { from, atUs } = entry.refresh
   const ageUs = run.nowUs - atUs
-  const isNew = isShownInWholeSeconds(entry) && ageUs < 1e6
+  const isNew = isShownInWholeSeconds(entry) && wholeSecondsOf(ageUs, entry, Math.floor) === 0
   const when = isNew ? 'just now' : `${formatEntryTime(ageUs, entry, Math.floor)} ago`
   if (entry.value !== undefined) return `${withNodeLabels(run.lab, entry.value)}, fetched ${when}`
   return `refreshed by ${from === entry.name ? 'a heartbeat' : displayName(run, from)} ${when}`
@@ -65,8 +69,9 @@ const gaugeReading = (
   if (entry.status === 'removed') return empty({ text: 'removed', tint: 'dim' })
   if (leftUs === Infinity) return empty({ text: 'no expiry' }, describeLastRefresh(entry, run))
   const isLow = leftUs < entry.ttlUs / 3
-  // Round the bar up like the text beside it, so that the bar is full whenever the text shows the full TTL.
-  const amount = isShownInWholeSeconds(entry) ? Math.min(entry.ttlUs, Math.ceil(leftUs / 1e6) * 1e6) : leftUs
+  // Round the bar like the text beside it, so that the bar is full whenever the text shows the full TTL.
+  const roundedUs = wholeSecondsOf(leftUs, entry, Math.ceil) * 1e6 || leftUs
+  const amount = isShownInWholeSeconds(entry) ? Math.min(entry.ttlUs, roundedUs) : leftUs
   return {
     parts: [{ amount, tint: isLow ? 'highlight' : 'blue' }],
     value: { text: `${formatEntryTime(leftUs, entry, Math.ceil)} left`, tint: isLow ? 'highlight' : 'plain' },
