@@ -150,7 +150,11 @@ const narrateRoutine = (run: RunState, story: Story, { cause, atUs, index }: Tra
 }
 
 /** `world` is the state after the event. Returns the same story if no link or node is affected. */
-const withNetworkChange = (story: Story, { atUs, cause, effects }: TraceEvent, world: RunState['world']): Story => {
+const withNetworkChange = (
+  story: Story,
+  { atUs, index, cause, effects }: TraceEvent,
+  world: RunState['world'],
+): Story => {
   const links = cause.type === 'act' ? cause.links : []
   const before = story.network.at(-1)
   let statuses = before?.statuses
@@ -161,7 +165,7 @@ const withNetworkChange = (story: Story, { atUs, cause, effects }: TraceEvent, w
     if (isLinkCut(world, from, to)) cuts.add(`${from}>${to}`)
     else cuts.delete(`${from}>${to}`)
   }
-  return { ...story, network: appendToStoryList(story.network, { atUs, cuts, statuses }) }
+  return { ...story, network: appendToStoryList(story.network, { atUs, index, cuts, statuses }) }
 }
 
 const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {

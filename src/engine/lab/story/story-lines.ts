@@ -1,7 +1,7 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import { lastChangeAt } from '../../kernel/partition-point.ts'
+import { lastChangeAt, partitionPoint } from '../../kernel/partition-point.ts'
 import { sum } from '../../kernel/sum.ts'
 import { allowsList, capitalise, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
 import {
@@ -18,10 +18,17 @@ import {
 /** Playback asks for the whole story on every frame, and only the last few lines are new. */
 const lineCache = new WeakMap<StoryEntry, StoryLine>()
 
-const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
-  const { cuts = NO_CUT_LINKS, statuses } = lastChangeAt(network, entry.atUs) ?? {}
+const lineOf = (entry: StoryEntry, next: StoryEntry | undefined, { network }: Story): StoryLine => {
+  const { cuts = NO_CUT_LINKS } = lastChangeAt(network, entry.atUs) ?? {}
+  // A crash later in the same instant belongs to a later line.
+  const lastIndex = next?.atUs === entry.atUs ? Math.max(entry.index, next.index - 1) : Infinity
+  const changes = partitionPoint(
+    network,
+    ({ atUs, index }) => atUs < entry.atUs || (atUs === entry.atUs && index <= lastIndex),
+  )
+  const statuses = network[changes - 1]?.statuses
   const cached = lineCache.get(entry)
-  if (cached?.cuts === cuts) return cached
+  if (cached?.cuts === cuts && cached.statuses === statuses) return cached
   const { template, values, times, crowd, pluralName, mergedPlaceholder: _, name: __, ...rest } = entry
   const text = formatRepeatedSentence(template, values, times, crowd, pluralName)
   const line = { cuts, statuses, text, entry, ...rest }
@@ -165,5 +172,5 @@ export const storyLinesWithFindings = (
     if (merged === null) lines.push(entry)
     else lines[lines.length - 1] = merged
   }
-  return lines.map(entry => lineOf(entry, story))
+  return lines.map((entry, at) => lineOf(entry, lines[at + 1], story))
 }

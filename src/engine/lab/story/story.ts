@@ -70,7 +70,7 @@ export interface Story {
   readonly entries: readonly StoryEntry[]
   readonly relayedReplies: readonly RelayedReply[]
   /** A snapshot of the cut links and node statuses after each change, oldest first. */
-  readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
+  readonly network: readonly Pick<StoryLine, 'atUs' | 'index' | 'cuts' | 'statuses'>[]
   /** Who has sent a message to whom, in the order of the first messages. */
   readonly contacts: readonly { readonly from: NodeId; readonly to: NodeId }[]
   /** When each cache entry was stored, keyed by the node and the key, as in `cache x`. */

@@ -24,6 +24,13 @@ describe('a machine that the learner operates', () => {
     expect(screen).not.toMatch(/queue|crash|time |what happened|kill/)
   })
 
+  it('shows the machine as dead from the line of its crash, and not earlier in the same instant', () => {
+    const { story } = openWorker().press('3 1').play().lesson.run
+    const crash = story.find(({ text }) => text.includes('crashes'))
+    expect(story.filter(({ atUs }) => atUs === crash.atUs).indexOf(crash)).toBeGreaterThan(1)
+    expect(story.find(({ statuses }) => statuses?.w1 === 'down')).toBe(crash)
+  })
+
   it('does not offer a choice that is not possible', () => {
     const screen = screenOf(openWorker().press('3'))
     expect(screen).toMatch(/done +acked.*2 send it with a key/s)
