@@ -37,6 +37,13 @@ test("lesson check passes the manual's case, and finds an explanation that its r
   ])
 })
 
+test('lesson check finds a number in single braces in a stem, and allows other braces', () => {
+  expect(errorsOf(example.replace('to {{retries}} times', 'to {retries} times'))).toEqual([
+    expect.stringMatching(/lost-replies.yaml:4:3: \{retries\} would be shown as it is; write \{\{retries\}\}/),
+  ])
+  expect(errorsOf(example.replace('Every reply', 'Every {ok}'))).toEqual([])
+})
+
 test('a case without its file gets one sentence with the path', async () => {
   const { exit, err } = await netsplit(['list', '--lessons', courseWith(null)])
   expect(exit).toBe(2)

@@ -1,9 +1,11 @@
 import { runToCompletion } from '../../engine/kernel/sliced.ts'
+import { stringsIn } from '../../engine/lab/definition/strings-in.ts'
 import { resolveLabWithBuiltIns } from '../../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError, catchContentError, withErrorLocation } from '../../files/content-error.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
-import { parseYamlFile } from '../../files/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../../files/yaml-file.ts'
 import type { Case } from '../cases/case.ts'
+import { caseNumbersSchema } from '../cases/case-schema.ts'
 import { solveCase } from '../cases/solve-case.ts'
 import { describeRepeat, repeatsIn } from './repeated-options.ts'
 
@@ -31,9 +33,22 @@ const checkAnswers = (subject: Case): void => {
     throw new Error('the right option depends on the numbers; keep only numbers with which the same one is right')
 }
 
+const SINGLE_BRACES = /(?<!\{)\{[\w\s+*/().-]+\}(?!\})/g
+
+/** A stem and an option take no measures, so the learner would read the braces. */
+const singleBraceErrors = (yaml: YamlFile): readonly ContentError[] => {
+  const { numbers } = parseYamlWithSchema(yaml, caseNumbersSchema)
+  return stringsIn(yaml.value).flatMap(([path, text]) =>
+    (path[0] === 'question' && ['stem', 'say'].includes(`${path.at(-1)}`) ? (text.match(SINGLE_BRACES) ?? []) : [])
+      .filter(typed => typed.split(/\W+/).some(word => Object.hasOwn(numbers, word)))
+      .map(typed => new ContentError(yaml.locate(path), `${typed} would be shown as it is; write {${typed}}`)),
+  )
+}
+
 /** Simulates every variant. */
 export const caseErrors = (subject: Case, { file, text }: TextFile): readonly ContentError[] => {
-  const location = parseYamlFile(file, text).locate(['question'])
+  const yaml = parseYamlFile(file, text)
+  const location = yaml.locate(['question'])
   const result = catchContentError(() => withErrorLocation(location, () => checkAnswers(subject)))
-  return result instanceof ContentError ? [result] : []
+  return [...singleBraceErrors(yaml), ...(result instanceof ContentError ? [result] : [])]
 }
