@@ -10,6 +10,7 @@ import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
+import { rejectDetachedSettings } from '../lesson/parse-pages.ts'
 import { puzzlePageOf } from '../lesson/puzzle-page.ts'
 import { pageOfGoal } from '../lesson/tasks-in-use.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
@@ -56,6 +57,7 @@ export const checkLesson = (
   uiChecks: LessonUiChecks,
 ): { readonly lesson: Lesson; readonly errors: readonly ContentError[] } => {
   const { reservedKeys, findPageProblems } = uiChecks
+  rejectDetachedSettings(files.lesson)
   const lesson = loadLesson(files, labEvaluator)
   const lab = resolveLabWithBuiltIns(lesson.lab)
   const { yaml } = parseAndMigrateLabYaml(files.lab)

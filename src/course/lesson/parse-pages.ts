@@ -1,6 +1,7 @@
 import { idFromText, STABLE_ID_PATTERN } from '../../engine/kernel/stable-ids.ts'
 import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { ContentError } from '../../files/content-error.ts'
+import type { TextFile } from '../../files/read-content-file.ts'
 import { withoutFencedCode } from './code-fences.ts'
 import { parseMarkdown } from './markdown.ts'
 import {
@@ -96,6 +97,21 @@ const settingLinesOf = (
     settings.push({ name, value: value.trim(), line })
   }
   return settings
+}
+
+/** Only `lesson check` insists on this, because such a page can still be played. Throws ContentError. */
+export const rejectDetachedSettings = ({ file, text }: TextFile): void => {
+  const lines = withoutFencedCode(text.split(/\r?\n/))
+  const isSetting = (line = ''): boolean => SETTING_NAMES.includes(SETTING.exec(line)?.[1] ?? '')
+  for (const title of lines.flatMap((line, index) => (HEADING.test(line) ? index : []))) {
+    const end = lines.findIndex((line, index) => index > title && !isSetting(line))
+    const next = lines.find((line, index) => index >= end && line.trim() !== '')
+    if (end > 0 && isSetting(next))
+      throw new ContentError(
+        { file, line: end + 1 },
+        `this blank line ends the page's settings, so "${next}" is shown as text; remove the blank line`,
+      )
+  }
 }
 
 const splitWords = (value: string): readonly string[] => value.split(/[\s,]+/).filter(word => word !== '')

@@ -96,6 +96,14 @@ it.each([
   expect([exit, found.length]).toEqual([errors, errors])
 })
 
+it('a blank line that detaches settings from their page is an error at that line', async () => {
+  const { line, check } = await courseWith('lesson.md', '\ngoal: ', '\n\ngoal: ')
+  const { exit, out } = await check()
+  expect(exit).toBe(1)
+  expect(out).toContain(`lesson.md:${line - 1}: this blank line ends the page's settings, so "goal: `)
+  expect(out).not.toContain('no page sets')
+})
+
 const LAST_LINE = 'So ask how late a copy may be before you rely on it.'
 const TABLE = '1. Compare.\n\n   | Where | Price |\n   |---|---|\n   | till | 2 |'
 
