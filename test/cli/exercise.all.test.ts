@@ -78,6 +78,7 @@ it.each([
   ['exercise.yaml', 'stormMs: 6000', 'latencyMs: [50, 5]', /put the smaller number first/],
   ['solution.ts', ', key: order', '', /solution.ts: it must pass, but run \d+ of seed 1 breaks "once"/],
   ['wrong/do-nothing.ts', 'answered', 'paid', /it must break "paid", but .* only breaks answered/],
+  ['wrong/do-nothing.ts', '// breaks:', '//', /begin with .* the rule that this file breaks, one of (?!.*slip).*once/],
   ['judge.ts', "machine: 'shop'", "machine: 'ship'", /judge.ts: There is no machine "ship"/],
   ['exercise.yaml', 'breaks: once', 'breaks: one', /exercise.yaml:\d+:\d+: there is no rule "one"/],
 ])("lesson check finds a mistake in a teacher's %s", async (name, right, wrong, sentence) => {

@@ -179,14 +179,14 @@ export const readJudgeTestSolutions = (folder: string, exercise: Exercise): read
     fileNamesIn(join(folder, kind), LANGUAGES[languageOf(exercise)].extensions).map(name =>
       readContentFile(join(folder, kind), name),
     )
-  const known = [...Object.keys(exercise.rules), CODE_ERROR_PSEUDO_RULE]
+  const rules = Object.keys(exercise.rules)
   const wrong = filesOf('wrong').map(source => {
     const breaks = /^(?:\/\/|#) breaks: (\S+)/.exec(source.text)?.[1] ?? ''
-    if (known.includes(breaks)) return { ...source, breaks }
+    if ([...rules, CODE_ERROR_PSEUDO_RULE].includes(breaks)) return { ...source, breaks }
     const { comment } = LANGUAGES[languageOf(exercise)]
     throw new ContentError(
       { file: source.file, line: 1 },
-      `begin with "${comment} breaks: " and one of ${known.join(', ')}`,
+      `begin with "${comment} breaks: " and the rule that this file breaks, one of ${rules.join(', ')}`,
     )
   })
   return [...filesOf('right').map(source => ({ ...source, breaks: null })), ...wrong]

@@ -19,8 +19,9 @@ const scanOperationCondition = (scanner: Scanner, clients: NodeSetExpression): C
   const statuses = Object.keys(OPERATION_STATUS_EXAMPLES) as readonly OperationStatusFilter[]
   const is = scanner.eatOneOf(statuses)
   if (is === undefined) {
+    const hint = scanner.skipSpaceAndCheckEnd() ? ' In YAML, a # after a space begins a comment.' : ''
     return scanner.fail(
-      `${formatOperationSelector(selector)} must be followed by one of ${statuses.join(', ')}; or, for a node, one of ${Object.keys(NODE_CONDITION_SYNTAX).join(', ')}.`,
+      `${formatOperationSelector(selector)} must be followed by one of ${statuses.join(', ')}; or, for a node, one of ${Object.keys(NODE_CONDITION_SYNTAX).join(', ')}.${hint}`,
     )
   }
   const filters = withoutUndefined({

@@ -58,7 +58,7 @@ export interface CrowdMembers {
 export const withCount = (text: string, times: number): string => {
   if (times === 1) return text
   const count = times === 2 ? 'twice' : `${times} times`
-  if (text.endsWith(' twice')) return `${text}, in ${times} cases`
+  if (text.endsWith(' twice')) return `${text}, on ${times} occasions`
   // A bare count would mislead or stumble here: "The office books a sale twice", "Bob reads 5 3 times".
   if (/\b(an?|another|one|somebody) |[\d.?!\]]$|\ds$|: \w+$/i.test(text)) return `${text} (${count})`
   if (text.endsWith(' again')) return text.replace(/again$/, times === 2 ? 'twice more' : `${times} more times`)

@@ -45,7 +45,7 @@ const describeReturn = (
   )
   const next = nextReviewOf(due, nowMs)
   if (next === null || due.length < missed.length) return ''
-  const [one, several] = right === 0 ? ['It', 'They'] : ['The other one', `The other ${due.length}`]
+  const [one, several] = right === 0 ? ['The question', 'The questions'] : ['The other one', `The other ${due.length}`]
   const when = next.questions.length === due.length ? formatReviewDay(next.inDays) : 'in your reviews'
   return `${due.length === 1 ? `${one} comes` : `${several} come`} back ${when}.`
 }

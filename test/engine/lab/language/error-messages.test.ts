@@ -16,6 +16,11 @@ test('other mistakes in a measure are not taken for a statistic', () => {
     expect(() => parseCondition(text, quietLab.names)).toThrow('must be followed by >=')
 })
 
+test('a request without a status is answered with how YAML may have cut it short', () => {
+  expect(() => parseCondition('bob.read')).toThrow('a # after a space begins a comment')
+  expect(() => parseCondition('bob.read okay')).toThrow(/must be followed by[^#]*$/)
+})
+
 test('a request of a server is answered with how to make it a client', () => {
   expect(() => parseScript('write(store x)', quietLab.names)).toThrow('give its role "kind: client"')
 })

@@ -22,7 +22,7 @@ test.each([
   ['n2 asks for votes', 11, 'n2 asks for votes 11 times'],
   ['Alice asks again', 2, 'Alice asks twice more'],
   ['Alice is charged again', 26, 'Alice is charged 26 more times'],
-  ['n2 does the same work twice', 2, 'n2 does the same work twice, in 2 cases'],
+  ['n2 does the same work twice', 2, 'n2 does the same work twice, on 2 occasions'],
   ['The order is taken', 2, 'The order is taken (twice)'],
   ['The bank refuses: seen before', 2, 'The bank refuses: seen before (twice)'],
   ['Bob reads 5', 3, 'Bob reads 5 (3 times)'],

@@ -53,7 +53,7 @@ it.each([
   ['1 of 4 goals', [reached('hour'), reached('sold')]],
   ['☆ puzzle solved with help', [{ ...SOLVED, watched: true }]],
   [
-    '0 of 1 answer right It comes back tomorrow.',
+    '0 of 1 answer right The question comes back tomorrow.',
     [answered(0, false), { ...answered(0, true), attempt: 2, quiz: RETRY_QUIZ_ID }],
   ],
 ])('claims no more than "%s"', (words, events) => {
