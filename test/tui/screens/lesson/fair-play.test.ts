@@ -6,6 +6,7 @@ import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../../src/engi
 import { tipOf } from '../../../../src/tui/screens/lesson/tips.ts'
 import { readCourse } from '../../../support/read-course.ts'
 import { Trial } from '../../app/trial.ts'
+import { openToy, TOY_LAB } from './toy-lesson.ts'
 
 const ID = 'trial/again'
 const course = readCourse('test/trial-course')
@@ -163,4 +164,11 @@ it.each([
   ['## Page\npuzzle:\nkeys: d\n', { puzzle }, 'cannot offer the key d'],
 ])('a puzzle that does not match the pages %j is refused', (pages, more, sentence) => {
   expect(() => lessonWith(pages, more)).toThrow(sentence)
+})
+
+it('& says why it is closed on a page whose goal is still to be tried', () => {
+  const lab = TOY_LAB.replace('  - id: both\n', '  - id: both\n    faults: true\n')
+  const trial = openToy('## Break it\ngoal: both\nkeys: w r\n\nTry.\n', undefined, lab).press('&')
+  expect(trial.screen.kind).toBe('lesson')
+  expect(trial.words).toContain('Try the goal first: break something.')
 })

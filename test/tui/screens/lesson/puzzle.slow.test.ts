@@ -129,3 +129,10 @@ it('counts a single move in the singular', () => {
     /^Solved in 1 move\. /,
   )
 })
+
+it('lets a person of the script act again only once the puzzle is solved, as an experiment', () => {
+  const trial = days()
+  expect(text(trial)).not.toMatch(/^ a Alice/m)
+  expect(text(solveByKeys(trial))).toMatch(/^ a Alice/m)
+  expect(trial.press('a').screen.kind).toBe('experiment')
+})
