@@ -85,6 +85,7 @@ const RoutesMenu = ({ context, state, send, menu }: MenuScreenProps & { readonly
           <Menu
             entries={menu.entries}
             cursor={state}
+            columns={columns}
             rows={Math.max(rows - ROUTE_DESCRIPTION_ROWS, Math.min(rows, 2 * menu.entries.length))}
             send={send}
           />
@@ -137,6 +138,7 @@ const LessonEndMenu = ({
           <Menu
             entries={menu.entries}
             cursor={state}
+            columns={isBeside ? columns - width - PANE_GAP_COLUMNS : columns}
             rows={isBeside ? rows : Math.max(1, rows - summary.length - 1)}
             send={send}
           />
@@ -189,7 +191,13 @@ export const MenuScreen = (given: MenuScreenProps): ReactNode => {
       prose={rows => (
         <Box flexDirection="column" width={listColumns}>
           {header.length === 0 ? null : <Lines lines={header} />}
-          <Menu entries={menu.entries} cursor={state} rows={Math.max(1, rows - header.length)} send={send} />
+          <Menu
+            entries={menu.entries}
+            cursor={state}
+            columns={listColumns}
+            rows={Math.max(1, rows - header.length)}
+            send={send}
+          />
         </Box>
       )}
       stage={rows => {

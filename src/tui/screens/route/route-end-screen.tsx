@@ -82,7 +82,7 @@ export const RouteEndScreen = ({ context, state, route, entries: offered, send }
               <Lines lines={[line(isSplit ? 'What the story leaves open' : 'Where to go next', 'title')]} />
               <Box columnGap={PANE_GAP_COLUMNS}>
                 <Box width={menuColumns} flexShrink={0}>
-                  <Menu entries={entries} cursor={state} rows={menuRows} send={send} />
+                  <Menu entries={entries} cursor={state} columns={menuColumns} rows={menuRows} send={send} />
                 </Box>
                 {besideMenu === 'about' ? about : null}
               </Box>

@@ -1,9 +1,10 @@
-import { Box, Text } from 'ink'
 import SelectInput from 'ink-select-input'
 import type { ReactNode } from 'react'
 import { sum } from '../../../engine/kernel/sum.ts'
+import { blankLine, line, lineWidth, truncateLine } from '../../terminal/line.ts'
 import { padEndToWidth, stringWidth } from '../../terminal/width.ts'
-import { StyledText, useTheme } from '../prose/styled-text.tsx'
+import { Lines } from '../prose/lines.tsx'
+import { useTheme } from '../prose/styled-text.tsx'
 
 interface MenuEntry {
   readonly value: string
@@ -33,34 +34,33 @@ export type MenuMessage = { readonly type: 'highlighted' | 'chosen'; readonly va
 interface MenuProps {
   readonly entries: readonly MenuEntry[]
   readonly cursor: MenuCursor
+  readonly columns: number
   readonly rows: number
   readonly send: (message: MenuMessage) => void
 }
+
+type MenuItem = MenuEntry & Pick<MenuProps, 'columns'>
 
 /** `Entry` draws the pointer itself, so that it can stand below a heading. */
 const NoPointer = (): ReactNode => null
 
 const Entry = (props: { readonly isSelected?: boolean; readonly label: string }): ReactNode => {
   // ink-select-input passes every field of an item as a prop.
-  const { isSelected = false, label, suffix, detail, heading, endsGroup } = props as typeof props & MenuEntry
-  const { glyph, screenReader } = useTheme()
+  const { isSelected = false, label, suffix, detail, heading, endsGroup, columns } = props as typeof props & MenuItem
+  const theme = useTheme()
   // A screen reader needs no pointer, because the pane beside the menu names the highlighted entry.
-  const pointer = screenReader ? '' : `${isSelected ? glyph.pointer : ' '} `
-  return (
-    <Box flexDirection="column" flexShrink={0} marginBottom={endsGroup ? 1 : 0}>
-      {heading === undefined ? null : <StyledText style="dim">{heading}</StyledText>}
-      <Box height={1} overflow="hidden">
-        <StyledText style="accent">{pointer}</StyledText>
-        <StyledText style={isSelected ? 'strong' : 'plain'}>{label}</StyledText>
-        {suffix === undefined ? null : <StyledText style="dim">{` ${suffix}`}</StyledText>}
-      </Box>
-      {detail === undefined ? null : (
-        <Text wrap="truncate">
-          <StyledText style="dim">{screenReader ? detail : `  ${detail}`}</StyledText>
-        </Text>
-      )}
-    </Box>
-  )
+  const [pointer, indent] = theme.screenReader ? ['', ''] : [`${isSelected ? theme.glyph.pointer : ' '} `, '  ']
+  const after = suffix === undefined ? [] : line(` ${suffix}`, 'dim')
+  const room = columns - pointer.length - lineWidth(after)
+  // The label may be padded, to line up the suffixes. The padding gives way first.
+  const padded = padEndToWidth(label.trimEnd(), Math.min(room, stringWidth(label)))
+  const rows = [
+    ...(heading === undefined ? [] : [line(heading, 'dim')]),
+    [...line(pointer, 'accent'), ...truncateLine(line(padded, isSelected ? 'strong' : 'plain'), room, theme), ...after],
+    ...(detail === undefined ? [] : [line(indent + detail, 'dim')]),
+    ...(endsGroup ? [blankLine] : []),
+  ]
+  return <Lines lines={rows.map(row => truncateLine(row, columns, theme))} />
 }
 
 export const withAlignedSuffixes = (entries: DescribedMenuEntries): DescribedMenuEntries => {
@@ -85,7 +85,7 @@ export const indexOfHighlighted = (entries: readonly MenuEntry[], { highlighted 
     entries.findIndex(({ value }) => value === highlighted),
   )
 
-export const Menu = ({ entries, cursor, rows, send }: MenuProps): ReactNode => {
+export const Menu = ({ entries, cursor, columns, rows, send }: MenuProps): ReactNode => {
   // In an empty list ink-select-input passes undefined, despite its types.
   const notify =
     (type: MenuMessage['type']) =>
@@ -96,7 +96,7 @@ export const Menu = ({ entries, cursor, rows, send }: MenuProps): ReactNode => {
     <SelectInput
       // The list keeps its own cursor, so it has to remount when anything else moves the cursor or the entries.
       key={[rows, cursor.jumps ?? 0, ...entries.map(({ value }) => value)].join('\n')}
-      items={[...fitToRows(entries, rows)]}
+      items={fitToRows(entries, rows).map((entry): MenuItem => ({ ...entry, columns }))}
       initialIndex={indexOfHighlighted(entries, cursor)}
       limit={rows}
       indicatorComponent={NoPointer}

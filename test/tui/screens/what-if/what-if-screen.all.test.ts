@@ -99,6 +99,7 @@ describe('opening', () => {
     const trial = new Trial(bundledCourse)
     trial.model = pushScreen(trial.model, opened[0])
     expect(text(trial)).toContain('Who gets the room')
+    expect(text(trial)).toMatch(/^ {3}14 Does a majority stop \w*…$/m)
     expect(trial.choose('who-gets-the-room').words).toContain('Or try your own')
     expect(trial.press('escape').screen.kind).toBe('what-if-pages')
   })
