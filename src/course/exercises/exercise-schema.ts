@@ -88,7 +88,7 @@ export const exerciseSchema = z.strictObject({
     ),
   limitMs: ms
     .default(60_000)
-    .describe('How long a run waits for its requests to finish, counted from the start of the run (default 60000).'),
+    .describe('How long a run waits for its requests to finish, and then again for its final ones (default 60000).'),
   anyTimeOfDay: z
     .boolean()
     .optional()

@@ -75,7 +75,7 @@ export const SETTINGS_SCHEMA: SettingSchemas = {
     speed,
   ),
   theme: { ...setting('How the screens look.', 'an object', { type: 'object' }, theme), properties: THEME_SCHEMA },
-  language: setting('The language of new exercise files. By default, it is TypeScript.', '"typescript" or "python"', {
+  language: setting('The language of the exercise files that the screen creates. By default, it is TypeScript.', '"typescript" or "python"', {
     enum: LANGUAGE_IDS,
   }),
 }
