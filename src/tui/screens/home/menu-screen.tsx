@@ -172,7 +172,7 @@ export const MenuScreen = (given: MenuScreenProps): ReactNode => {
   const isSearch = state.kind === 'search'
   const { proseColumns, isSideBySide } = layoutOf(context.size)
   // A long title and its progress may extend into the gap between the panes.
-  const listColumns = ['home', 'tracks', 'track'].includes(state.kind) && isSideBySide ? proseColumns + 2 : proseColumns
+  const listColumns = isSideBySide ? proseColumns + 2 : proseColumns
   const remark = menu.remark ?? (menu.entries.length === 0 ? 'Nothing found.' : undefined)
   const header = [
     ...(isSearch ? [line(`/${state.query}_`, 'accent')] : []),
