@@ -75,9 +75,13 @@ export const SETTINGS_SCHEMA: SettingSchemas = {
     speed,
   ),
   theme: { ...setting('How the screens look.', 'an object', { type: 'object' }, theme), properties: THEME_SCHEMA },
-  language: setting('The language of the exercise files that the screen creates. By default, it is TypeScript.', '"typescript" or "python"', {
-    enum: LANGUAGE_IDS,
-  }),
+  language: setting(
+    'The language of new files on the exercise screen (default TypeScript).',
+    '"typescript" or "python"',
+    {
+      enum: LANGUAGE_IDS,
+    },
+  ),
 }
 
 /** Checking the schema itself would take longer than all the rest. */
