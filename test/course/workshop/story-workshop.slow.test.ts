@@ -57,7 +57,7 @@ describe("a story's plan", () => {
 
 describe('in the room', () => {
   it('a vote is quick, and the projector lets people try the goal that is marked', () => {
-    expect(inRoom('tale:1-4q').openLesson('shop/sold-twice').press('1').rows.join()).not.toContain('neighbour')
+    expect(inRoom('tale:1-4q').openLesson('shop/sold-twice').press('1').rows.join()).not.toContain('next pair')
     expect(inRoom('tale').openLesson('shop/sold-twice').press('1').rows.join()).toContain('talk to the next pair')
     const projector = inRoom('tale:1-4q', 'instructor').openPage('shop/sold-twice', 'an-answer').play()
     expect(projector.rows.join()).toContain('Try it in pairs')
