@@ -43,7 +43,7 @@ export interface ScreenContext {
   readonly areCountsPending?: boolean
   readonly settings: UserSettings
   readonly hasExplicitExerciseFolder?: boolean
-  /** True for a first-time user, until they have been offered a route. Leaving the lesson ends it, and "Continue" renews it. */
+  /** True for a first-time user, until they have been offered a route. Off while they are away from the lesson. */
   readonly offersWayOn?: boolean
   /** A small screen shows only this pane. */
   readonly focus: Pane
