@@ -156,6 +156,11 @@ const isCertainty: Check = value => value === 1 || value === 2 || value === 3
 const isBoolean: Check = value => typeof value === 'boolean'
 const isCounts: Check = value => Array.isArray(value) && value.every(isCount)
 
+const optional =
+  (check: Check): Check =>
+  value =>
+    value === undefined || check(value)
+
 const isAnswer: Check = value => {
   if (typeof value !== 'object' || value === null) return false
   const answer = value as Record<string, unknown>
@@ -182,28 +187,19 @@ const FIELD_CHECKS: ChecksByKind = {
     right: isBoolean,
     certainty: isCertainty,
     attempt: isCount,
-    variant: value => value === undefined || isCount(value),
-    quiz: value => value === undefined || isText(value),
+    variant: optional(isCount),
+    quiz: optional(isText),
   },
   predicted: {
     lesson: isText,
     prediction: isText,
     option: isText,
-    certainty: value => value === undefined || isCertainty(value),
-    vote: value => value === undefined || isCount(value),
+    certainty: optional(isCertainty),
+    vote: optional(isCount),
   },
-  observed: {
-    lesson: isText,
-    prediction: isText,
-    truth: value => value === undefined || isText(value),
-  },
+  observed: { lesson: isText, prediction: isText, truth: optional(isText) },
   'goal-reached': { lesson: isText, goal: isText, code: isText },
-  'puzzle-solved': {
-    lesson: isText,
-    moves: isCount,
-    code: isText,
-    watched: value => value === undefined || isBoolean(value),
-  },
+  'puzzle-solved': { lesson: isText, moves: isCount, code: isText, watched: optional(isBoolean) },
   'exercise-judged': { exercise: isText, rule: value => value === null || isText(value) },
   'exercise-opened': { exercise: isText },
   'design-tried': { brief: isText, round: isText, choices: isText, passed: isBoolean },
@@ -211,8 +207,8 @@ const FIELD_CHECKS: ChecksByKind = {
     brief: isText,
     round: isText,
     choices: isText,
-    sawLastTip: value => value === undefined || isBoolean(value),
-    restarts: value => value === undefined || isBoolean(value),
+    sawLastTip: optional(isBoolean),
+    restarts: optional(isBoolean),
   },
   'incident-solved': { lesson: isText, incident: isText, result: isText },
   'incident-attempted': {
@@ -230,9 +226,9 @@ const FIELD_CHECKS: ChecksByKind = {
   position: {
     lesson: isText,
     page: isText,
-    excerpt: value => value === undefined || isBoolean(value),
-    route: value => value === undefined || isText(value),
-    unlockCode: value => value === undefined || isText(value),
+    excerpt: optional(isBoolean),
+    route: optional(isText),
+    unlockCode: optional(isText),
   },
 }
 

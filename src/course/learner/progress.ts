@@ -73,7 +73,6 @@ export interface LessonProgress {
   /** Whether the learner solved the puzzle without first watching its solution. */
   readonly solvedUnaided: boolean
   readonly reflection: string | null
-  readonly startedAt: string | null
   readonly finishedAt: string | null
 }
 
@@ -102,26 +101,14 @@ export interface Progress extends RoutePlaces {
   readonly unsupportedEventCount: number
 }
 
-interface MutableLessonProgress {
-  readonly lesson: string
-  status: LessonStatus
-  page: string | null
-  excerptPage: string | null
-  readonly pagesRead: string[]
-  isRewritten: boolean
-  readonly predictions: Map<string, PredictionProgress>
-  readonly goals: Map<string, { code: string; at: string }>
-  readonly answers: Map<string, QuestionProgress>
-  readonly tipsOpened: Map<string, number>
-  readonly tipsBeforeWin: Map<string, number>
-  readonly incidents: Map<string, string>
-  readonly incidentAttempts: Map<string, IncidentAttempt>
-  puzzleMoves: number | null
-  solvedUnaided: boolean
-  reflection: string | null
-  startedAt: string | null
-  finishedAt: string | null
-}
+type Mutable<Field> =
+  Field extends ReadonlyMap<string, infer Value>
+    ? Map<string, Value>
+    : Field extends readonly string[]
+      ? string[]
+      : Field
+
+type MutableLessonProgress = { -readonly [Name in keyof LessonProgress]: Mutable<LessonProgress[Name]> }
 
 const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   lesson,
@@ -140,7 +127,6 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   puzzleMoves: null,
   solvedUnaided: false,
   reflection: null,
-  startedAt: null,
   finishedAt: null,
 })
 
@@ -195,9 +181,7 @@ export const foldSortedEvents = (
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
     // Questions are also asked outside their lesson, so an answer does not start the lesson.
-    if (event.kind === 'answered') continue
-    draft.startedAt ??= event.at
-    if (draft.status === 'new') draft.status = 'started'
+    if (event.kind !== 'answered' && draft.status === 'new') draft.status = 'started'
   }
   return {
     lessons: new Map([...(before?.lessons ?? []), ...lessons]),

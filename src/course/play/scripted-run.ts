@@ -21,7 +21,7 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
   session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isAwaitingReply) }).nowUs
 
 /** A page's run has no end, unless one of its `goals` waits for that. */
-export function* createScriptedRun(page: Page, lab: Lab, goals: readonly Goal[] = []): Sliced<StageRun> {
+export function* createScriptedRun(page: Page, lab: Lab, goals: readonly Goal[]): Sliced<StageRun> {
   const waiting = goals.find(({ when, takesFaults }) => !takesFaults && mentionsEnd(when))
   const setup = {
     ...parseKnobsAndScript(page.startScript ?? '', lab.names),

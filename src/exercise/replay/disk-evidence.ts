@@ -20,8 +20,7 @@ interface Focus {
   readonly showsEverySync: boolean
 }
 
-const durableValueOf = (entry: DiskEntry | undefined): unknown =>
-  entry?.unsynced ? entry.unsynced.durable : entry?.value
+const durableValueOf = ({ value, unsynced }: DiskEntry): unknown => (unsynced ? unsynced.durable : value)
 
 const describeKey = ({ key, value, unsynced }: DiskEntry): string => {
   if (!unsynced) return `"${key}"`

@@ -11,10 +11,6 @@ const withCursorMovedIfReviewIsDue = (model: AppModel, from: string, to: string)
   return { ...model, screens: [{ ...home, highlighted: to, jumps: (home.jumps ?? 0) + 1 }] }
 }
 
-/**
- * A review that starts moves the cursor back to "Continue", even if more questions will be due after it. One that is
- * only due moves it to "Review", except in a workshop, which keeps to its plan.
- */
 /** Home's counts of the review and of ideas take every answer into account, so the first frame does without them. */
 export const withCountsPending = (model: AppModel, effects: AppUpdateResult[1]): AppUpdateResult => {
   const { progress } = model
@@ -25,6 +21,10 @@ export const withCountsPending = (model: AppModel, effects: AppUpdateResult[1]):
   ]
 }
 
+/**
+ * A review that starts moves the cursor back to "Continue", even if more questions will be due after it. One that is
+ * only due moves it to "Review", except in a workshop, which keeps to its plan.
+ */
 export const onReviewScheduled = (model: AppModel, startsReview: boolean): AppUpdateResult => {
   if (startsReview) return openReview(withCursorMovedIfReviewIsDue(model, 'review', 'continue'))
   return [model.workshop.role === 'alone' ? withCursorMovedIfReviewIsDue(model, 'continue', 'review') : model, []]

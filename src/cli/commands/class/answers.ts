@@ -23,7 +23,7 @@ const keyOf = (owner: string, question: string, variant?: number): QuestionKey =
 export type QuestionsByLessonAndId = ReadonlyMap<QuestionKey, GradableQuestion>
 
 /** A prediction becomes a single-choice question. */
-export const buildGradableQuestionMap = (lessons: readonly Lesson[], course?: Course): QuestionsByLessonAndId =>
+export const buildGradableQuestionMap = (lessons: readonly Lesson[], course: Course): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = resolveLabWithBuiltIns(lesson.lab)
@@ -37,7 +37,7 @@ export const buildGradableQuestionMap = (lessons: readonly Lesson[], course?: Co
         lesson,
         lab,
         [...predictions, ...lesson.quiz],
-        course?.storedRightOptions?.(lesson),
+        course.storedRightOptions?.(lesson),
       ).map(question => [keyOf(lesson.id, question.id), question] as const)
     }),
   )

@@ -37,7 +37,7 @@ export type StalenessSweepOptions = Readonly<{ latency: LatencyProfileName; n: n
 const BAR_COLUMNS = 20
 
 const bar = (fraction: number, unicode: boolean): string =>
-  barText(fraction, 1, BAR_COLUMNS, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
+  barText(fraction, BAR_COLUMNS, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
 
 /** A fraction below 1 is never rounded up to 100 %. */
 const formatEstimate = (fraction: number, digits: number): string => {

@@ -1,19 +1,10 @@
-import type { Progress } from '../../../course/learner/progress.ts'
-import type { BriefSummary } from '../../../design/briefs/brief-summary.ts'
 import { type ExampleDesign, listExampleDesigns } from '../../../design/briefs/own-design/example-designs.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
-import { sum } from '../../../engine/kernel/sum.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { AppEffect } from '../../widgets/screen/effect.ts'
 import { type DescribedMenuEntries, withAlignedSuffixes } from '../../widgets/screen/menu.tsx'
-
-/** `2 of 4`, counting rounds. */
-const formatSolvedRounds = (briefs: readonly BriefSummary[], { designs }: Progress, separator = ' of '): string => {
-  const solved = briefs.map(({ id, roundIds }) => roundIds.filter(round => designs.get(id)?.solved.has(round)).length)
-  return `${sum(solved)}${separator}${sum(briefs.map(({ roundIds }) => roundIds.length))}`
-}
 
 const entriesOfBriefs = ({ course, progress, theme }: ScreenContext): DescribedMenuEntries =>
   withAlignedSuffixes(
@@ -21,13 +12,14 @@ const entriesOfBriefs = ({ course, progress, theme }: ScreenContext): DescribedM
       const tipped = brief.roundIds.flatMap((id, index) =>
         progress.designs.get(brief.id)?.wonWithTip.has(id) ? `${index + 1}` : [],
       )
+      const solved = brief.roundIds.filter(id => progress.designs.get(brief.id)?.solved.has(id))
       const mark = tipped.length > 0 && !theme.screenReader ? '*' : ''
       const note = ` ${mark}You won ${tipped.length > 1 ? 'rounds' : 'round'} ${joinWithAnd(tipped)} with the last tip.`
       return {
         value: brief.id,
         label: sanitizeLine(brief.title),
         // Beside the longest title, `1 of 4` would run into the description.
-        suffix: formatSolvedRounds([brief], progress, theme.screenReader ? ' of ' : '/') + mark,
+        suffix: `${solved.length}${theme.screenReader ? ' of ' : '/'}${brief.roundIds.length}${mark}`,
         about: `${sanitizeLine(brief.about)} About ${formatCount(brief.minutes, 'minute')}.${tipped.length > 0 ? note : ''}`,
       }
     }),

@@ -10,9 +10,9 @@ export interface MistakePart {
 }
 
 /** Below a snippet's code, an answer names a line without quoting it. */
-export const partsOfMistake = (mistake: Mistake, showsCode = true): readonly MistakePart[] => {
+export const partsOfMistake = (mistake: Mistake): readonly MistakePart[] => {
   const { kind, misconception, question, code, wrongAnswer, isOmission, wasGuess, rightAnswer, reply, fix } = mistake
-  const shorten = (answer: string | null) => (fix && showsCode ? answer?.split(':')[0] : answer)
+  const shorten = (answer: string | null) => (fix ? answer?.split(':')[0] : answer)
   const verb = wasGuess ? 'guessed' : kind === 'prediction' ? 'predicted' : 'answered'
   const parts = [
     ['question', 'Question', question],

@@ -79,7 +79,7 @@ export const onTopicQuizKey = (
   state: TopicQuizState,
   key: PressedKey,
   context: ScreenContext,
-  isOnRoute = false,
+  isOnRoute: boolean,
 ): ScreenTransition<TopicQuizState> => {
   const { id, action } = key
   const { course, progress } = context

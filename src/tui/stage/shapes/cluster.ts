@@ -50,7 +50,7 @@ const drawContent = (
   }
   const width = Math.max(0, span.width)
   canvas.text(span.x, y, theme.glyph.dot.repeat(width), 'dim')
-  canvas.text(span.x, y, barText(content.share, 1, width, theme), 'blue')
+  canvas.text(span.x, y, barText(content.share, width, theme), 'blue')
 }
 
 /** Five boxes have six columns between their corners, so a name may cover those before it loses a letter. */

@@ -4,17 +4,12 @@ import { PARTIAL_BLOCKS } from '../../terminal/glyphs.ts'
 import type { Line, TextSpan } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 
-/** `max` is `width` columns long. Any value above zero is visible, however small. */
-export const barText = (
-  value: number,
-  max: number,
-  width: number,
-  { glyph, unicode }: Pick<Theme, 'glyph' | 'unicode'>,
-): string => {
-  const eighths = max === 0 ? 0 : Math.round((value / max) * width * 8)
+/** A `share` of 1 is `width` columns long. Any share above zero is visible, however small. */
+export const barText = (share: number, width: number, { glyph, unicode }: Pick<Theme, 'glyph' | 'unicode'>): string => {
+  const eighths = Math.round(share * width * 8)
   const rest = unicode ? (PARTIAL_BLOCKS[eighths % 8] ?? '').trim() : ''
   const text = `${glyph.block.repeat(Math.floor(eighths / 8))}${rest}`
-  return text === '' && value > 0 ? (unicode ? '▏' : '|') : text
+  return text === '' && share > 0 ? (unicode ? '▏' : '|') : text
 }
 
 /** `index` is the part's position in the legend. The characters tell neighbouring parts apart even without colour. */
@@ -68,7 +63,7 @@ export const drawGaugeBar = (gauge: Gauge, legendNames: readonly string[], width
     // Only the last part may be a sliver, such as `▎`, because an earlier one would leave a hole in the bar.
     const isLast = index === cellsPerPart.findLastIndex(count => count > 0)
     const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1
-    const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(cellsPerPart[index]!)
+    const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, theme) : fill.repeat(cellsPerPart[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
   const limitColumn = gaugeLimitColumn(gauge, width) ?? fillableCells

@@ -98,7 +98,7 @@ const drawTimers = (
   for (const [index, { timer, texts }] of rows.entries()) {
     if (timer === undefined || stringWidth(texts[0]?.lines[0]?.text ?? '') > textWidth) continue
     canvas.text(x, tops[index]!, theme.glyph.dot.repeat(width), 'dim')
-    canvas.text(x, tops[index]!, barText(timer.share, 1, width, theme), 'highlight')
+    canvas.text(x, tops[index]!, barText(timer.share, width, theme), 'highlight')
   }
 }
 

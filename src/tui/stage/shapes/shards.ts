@@ -168,7 +168,7 @@ const drawShares = (canvas: Canvas, shape: ShardsShape, room: number, theme: The
   const barWidth = Math.max(1, Math.floor(room / 2) - '100 %  '.length)
   const drawShare = (x: number, server: number, part: number, whole: number): void => {
     canvas.text(x, FIXED_ROWS + server, percent(part, whole).padStart(5))
-    canvas.text(x + 6, FIXED_ROWS + server, barText(part / Math.max(1, whole), 1, barWidth, theme), toneOf(server))
+    canvas.text(x + 6, FIXED_ROWS + server, barText(part / Math.max(1, whole), barWidth, theme), toneOf(server))
   }
   canvas.text(LEFT, FIXED_ROWS - 1, 'share of keys', 'dim')
   if (allRequests > 0) canvas.text(right, FIXED_ROWS - 1, 'share of requests', 'dim')
