@@ -1,6 +1,7 @@
 import { formatCount } from '../../engine/kernel/plural.ts'
 import { resolveLabWithBuiltIns } from '../../engine/lab/tasks/lab-evaluator.ts'
 import type { ContentError } from '../../files/content-error.ts'
+import { isLessonId } from '../catalogue/course.ts'
 import { findPageOrSuccessor } from '../lesson/former-pages.ts'
 import type { Page } from '../lesson/page.ts'
 import { type RouteContext, readRoute } from '../loading/read-route.ts'
@@ -17,7 +18,7 @@ const yamlKeysOfAddedText = ({ shownPages }: RouteStop, { id }: Page): readonly 
 /** The answer to a story's question must be explained on a page that the learner has played by then. */
 const unplayedPageErrors = (route: Route, context: RouteContext, errorAt: RouteErrorFactory): readonly ContentError[] =>
   route.questions.flatMap(({ ownerId, questionId }, at) => {
-    const quiz = ownerId.includes('/') ? context.lesson(ownerId).quiz : context.quizzes[ownerId]!
+    const quiz = isLessonId(ownerId) ? context.lesson(ownerId).quiz : context.quizzes[ownerId]!
     const target = targetOf(ownerId, quiz.find(({ id }) => id === questionId)!)
     const stop = route.stops.find(({ lesson, isAfterQuiz }) => lesson === target?.lessonId && !isAfterQuiz)
     const page = stop && findPageOrSuccessor(context.lesson(stop.lesson), target!.pageId)

@@ -6,6 +6,7 @@ import {
   type IdeaDefinition,
   ideaOfQuestionsOn,
   ideasOfLesson,
+  isPathOfIdea,
   namesIdeas,
   pathsOfIdeas,
 } from '../lesson/ideas.ts'
@@ -31,7 +32,7 @@ export const validateIdeas = (lesson: Lesson, frontMatter: YamlFile): void => {
   const { file } = frontMatter.locate([])
   const ids = (lesson.ideas ?? []).map(({ id }) => id)
   for (const { ideas } of lesson.pages) {
-    const unknown = ideas?.names.find(name => !name.includes('/') && !ids.includes(name))
+    const unknown = ideas?.names.find(name => !isPathOfIdea(name) && !ids.includes(name))
     if (ideas === undefined || unknown === undefined) continue
     const remedy = ids.length > 0 ? formatSuggestion(unknown, ids) : "name another lesson's as TRACK/LESSON/IDEA"
     throw new ContentError({ file, line: ideas.line }, `this lesson has no idea "${unknown}"; ${remedy}`)
@@ -66,7 +67,7 @@ export const describeBrokenIdeaPath = (path: string, ideasOf: IdeaFinder): strin
 /** Throws ContentError if a page names an idea that another lesson lacks. */
 export const validateIdeasOfOtherLessons = ({ pages }: Lesson, file: string, ideasOf: IdeaFinder): void => {
   for (const { names, line } of pages.flatMap(({ ideas }) => ideas ?? []))
-    for (const path of names.filter(name => name.includes('/'))) {
+    for (const path of names.filter(isPathOfIdea)) {
       const problem = describeBrokenIdeaPath(path, ideasOf)
       if (problem !== null) throw new ContentError({ file, line }, problem)
     }

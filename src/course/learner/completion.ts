@@ -28,6 +28,8 @@ export const statusInCourse = (lesson: LessonInCourse, progress: Progress): Less
   return isSeenOnlyOnRoute(lesson.id, progress) ? 'new' : lessonProgress(progress, lesson.id).status
 }
 
+export const isExercisePassed = (id: string, { exercises }: Progress): boolean => exercises.get(id)?.passed === true
+
 export const isBriefSolved = ({ id, roundIds }: BriefSummary, { designs }: Progress): boolean =>
   roundIds.every(round => designs.get(id)?.solved.has(round))
 

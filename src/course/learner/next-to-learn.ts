@@ -1,4 +1,4 @@
-import { allLessons, type CourseIndex, type LessonSummary } from '../catalogue/course.ts'
+import { allLessons, type CourseIndex, findLesson, type LessonSummary } from '../catalogue/course.ts'
 import { statusInCourse } from './completion.ts'
 import { lessonProgress, type Progress } from './progress.ts'
 
@@ -24,7 +24,7 @@ export const nextUnfinishedLesson = (
 }
 
 export const lessonToContinue = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
-  const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
+  const lastLesson = findLesson(course, progress.position?.lesson)
   return lastLesson !== undefined &&
     (isUnfinished(progress, lastLesson) || isMidwayThroughOptionalPage(progress, lastLesson))
     ? lastLesson

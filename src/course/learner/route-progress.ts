@@ -7,6 +7,7 @@ import {
   type Route,
   type RoutePageRef,
   type RouteStop,
+  stopAt,
 } from '../route/route.ts'
 import type { AnswerEvent } from './answer-history.ts'
 import { type LessonStatus, lessonProgress, type Progress } from './progress.ts'
@@ -65,7 +66,7 @@ export const wasReadElsewhere = (route: Route, page: RoutePageRef, progress: Pro
 
 /** The later pages of the stop that were read elsewhere. None if `opened` has been read too, because it is revision. */
 export const pagesToPassOver = (route: Route, opened: RoutePageRef, progress: Progress): readonly string[] => {
-  const stop = route.stops.find(({ lesson }) => lesson === opened.lesson)
+  const stop = stopAt(route, opened.lesson)
   if (stop === undefined || !unreadPagesOf(stop, progress).includes(opened.page)) return []
   return pagesOfRoute(route)
     .slice(pageIndexInRoute(route, opened))

@@ -32,9 +32,11 @@ export const LAST_TIP = 3
 /** The id under which a lesson's puzzle has its tips. */
 export const PUZZLE_GOAL_ID = 'puzzle'
 
+export const isPathOfIdea = (name: string): boolean => name.includes('/')
+
 /** `TRACK/LESSON/IDEA`, or `TRACK/LESSON` for a lesson's only idea. Within a lesson, the idea's own id is enough. */
 export const pathOfIdea = (lessonId: string, name: string): string =>
-  name.includes('/') ? name : `${lessonId}/${name}`
+  isPathOfIdea(name) ? name : `${lessonId}/${name}`
 
 /** The paths that lead to each of a lesson's ideas, the full one first. */
 export const pathsOfIdeas = (lessonId: string, ideas: readonly IdeaDefinition[]): readonly (readonly string[])[] =>

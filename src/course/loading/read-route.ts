@@ -4,10 +4,9 @@ import { ContentError, catchContentError } from '../../files/content-error.ts'
 import { fileNamesIn } from '../../files/list-files.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../../files/yaml-file.ts'
-import type { CourseIndex } from '../catalogue/course.ts'
+import { type CourseIndex, isLessonId } from '../catalogue/course.ts'
 import type { TrackQuizzes } from '../catalogue/course-content.ts'
-import type { CourseDefinition } from '../catalogue/course-file.ts'
-import { listedLessonIds } from '../catalogue/course-file.ts'
+import { type CourseDefinition, listedLessonIds } from '../catalogue/course-file.ts'
 import { CODE_REVIEW_TITLE, codeReviewIdOf } from '../catalogue/fallacies.ts'
 import { numberedPages } from '../lesson/counted-pages.ts'
 import { excerptOf, isPageShown, nearestShownPage } from '../lesson/excerpt.ts'
@@ -155,11 +154,11 @@ const questionOf = (
   const known = [...lessonAndChapterIds(context), ...foldersOf(context).map(({ id }) => id)]
   if (!known.includes(from))
     throw errorAt(['from'], `there is no lesson or track "${from}"; ${formatSuggestion(from, known)}`)
-  const ids = (from.includes('/') ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(
+  const ids = (isLessonId(from) ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(
     question => question.id,
   )
   if (ids.includes(id)) return { ownerId: from, questionId: id }
-  const withoutQuiz = from.includes('/') ? 'write it in its quiz.yaml, or remove this entry' : 'name one of its lessons'
+  const withoutQuiz = isLessonId(from) ? 'write it in its quiz.yaml, or remove this entry' : 'name one of its lessons'
   const advice = ids.length === 0 ? withoutQuiz : formatSuggestion(id, ids)
   throw errorAt(['id'], `${from} has no question "${id}"; ${advice}`)
 }

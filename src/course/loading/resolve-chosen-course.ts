@@ -3,7 +3,7 @@ import { fieldsOf } from '../../engine/kernel/fields-of.ts'
 import { createLabEvaluator } from '../../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { allChapters, allLessons, lessonsAndChapters } from '../catalogue/course.ts'
+import { allChapters, allLessons, findLessonOrChapter } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { exerciseDefinitionFolders } from '../exercises/read-exercise.ts'
 import { splitFrontMatter } from '../lesson/front-matter.ts'
@@ -11,8 +11,8 @@ import { formerOf } from '../migrations/former-course.ts'
 import { formerCourseOf } from '../migrations/former-course-of.ts'
 import { explainingPagesOf } from '../quiz/explaining-pages.ts'
 import { excerptForRouteStop, findRoute, isStory, type Route } from '../route/route.ts'
-import type { ChosenCourse } from '../workshop/chosen-course.ts'
 import {
+  type ChosenCourse,
   courseWithOnlyLessons,
   narrowCourseToSelection,
   withExercisesOfUnknownLessonsAtEnd,
@@ -97,7 +97,7 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   }
   const route = findRoute(course.index, name)
   if (route !== undefined) return routeCourse(route, course)
-  const lesson = lessonsAndChapters(course.index).find(({ id }) => id === name)
+  const lesson = findLessonOrChapter(course.index, name)
   if (lesson !== undefined)
     return withExercisesOfUnknownLessonsAtEnd(
       courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]),

@@ -5,8 +5,8 @@ import { readContentFile } from '../../files/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../../files/yaml-file.ts'
 import {
   type CourseIndex,
+  findLessonOrChapter,
   type LessonSummary,
-  lessonsAndChapters,
   questionSetOf,
   type Track,
 } from '../catalogue/course.ts'
@@ -26,7 +26,7 @@ const readIdeaTable = (folder: string, index: CourseIndex): IdeaTable => {
   const { file, text } = readContentFile(folder, 'ideas.yaml')
   const yaml = parseYamlFile(file, text)
   const table = parseYamlWithSchema(yaml, tableSchema)
-  const ideasOf = (id: string) => lessonsAndChapters(index).find(lesson => lesson.id === id)?.ideas
+  const ideasOf = (id: string) => findLessonOrChapter(index, id)?.ideas
   for (const [lesson, pagesByIdea] of Object.entries(table))
     for (const name of Object.keys(pagesByIdea)) {
       const problem = describeBrokenIdeaPath(pathOfIdea(lesson, name), ideasOf)
@@ -56,7 +56,7 @@ export const indexWithArchivedIdeas = (
     })
   const isTodaysIdea = (ownerId: string, questionId: string, path: string): boolean => {
     const page = questionSetOf(index, ownerId)?.teachingPageByQuestion?.[questionId]
-    const lesson = lessonsAndChapters(index).find(({ id }) => id === page?.lesson)
+    const lesson = findLessonOrChapter(index, page?.lesson)
     const today = lesson && ideaOfQuestionsOn(page?.id, lesson)
     return today === path || (today === lesson?.id && path.startsWith(`${today}/`))
   }

@@ -105,3 +105,7 @@ const gradeEstimate = (question: Extract<QuizQuestion, { kind: 'estimate' }>, va
   const why = value < question.answer ? question.low : question.high
   return { right, options: [{ say: withUnit(value), right: false, chosen: true, why }, rightNumber] }
 }
+
+/** Each option or step with its text, its reason and whether it is right. */
+export const answerKeyOf = (question: SelfContainedQuestion): readonly OptionFeedback[] =>
+  gradeAnswer(question, { kind: 'choices', choices: [] }).options

@@ -3,6 +3,7 @@ import {
   allQuestionSets,
   type CourseIndex,
   type ExplainingPage,
+  isLessonId,
   isLessonOrChapter,
   isTrack,
   questionSetOf,
@@ -98,7 +99,7 @@ export const whereAnswerIsExplained = (course: CourseIndex, ref: QuestionRef): E
 /** A question that belongs to no lesson counts as one from an opened lesson, because there is nothing to read first. */
 export const isFromOpenedLesson = (course: CourseIndex, ref: QuestionRef, progress: Progress): boolean => {
   const { id } = whereQuestionIsTaught(course, ref)
-  return !id.includes('/') || lessonProgress(progress, id).status !== 'new'
+  return !isLessonId(id) || lessonProgress(progress, id).status !== 'new'
 }
 
 export const lessonScores = (

@@ -1,5 +1,5 @@
 import { allLessons, type CourseIndex } from '../catalogue/course.ts'
-import { isBriefSolved, statusInCourse } from '../learner/completion.ts'
+import { isBriefSolved, isExercisePassed, statusInCourse } from '../learner/completion.ts'
 import type { Progress } from '../learner/progress.ts'
 import { hasFinishedRoute, routeJustFinished, routeToContinue } from '../learner/route-progress.ts'
 import { hasTakenQuiz } from '../quiz/latest-quiz.ts'
@@ -24,7 +24,7 @@ export const isSuggestionDone = (
         .filter(lesson => lesson.id === id || lesson.track === id)
         .every(lesson => statusInCourse(lesson, progress) === 'finished')
     case 'exercise':
-      return progress.exercises.get(id)?.passed === true
+      return isExercisePassed(id, progress)
     case 'quiz': {
       const topic = findTopic(course, id)
       return topic !== undefined && hasTakenQuiz(topic, progress)

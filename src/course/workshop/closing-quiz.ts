@@ -1,4 +1,11 @@
-import { allLessons, type CourseIndex, type LessonSummary, type StandInCase } from '../catalogue/course.ts'
+import {
+  allLessons,
+  type CourseIndex,
+  findLesson,
+  isLessonId,
+  type LessonSummary,
+  type StandInCase,
+} from '../catalogue/course.ts'
 import type { Course, TrackQuestion } from '../catalogue/course-content.ts'
 import { foldProgress } from '../learner/progress.ts'
 import type { Lesson } from '../lesson/lesson.ts'
@@ -45,7 +52,7 @@ export const quizAfterLesson = (course: CourseIndex, lesson: string): QuizTopic 
 /** The chapter with which a story's workshop goes on after its quiz. */
 export const chapterAfterQuiz = (course: CourseIndex): LessonSummary | undefined => {
   const stop = course.story?.stops.find(({ isAfterQuiz }) => isAfterQuiz)
-  return allLessons(course).find(({ id }) => id === stop?.lesson)
+  return findLesson(course, stop?.lesson)
 }
 
 export type ClosingQuestion = { readonly questionId: string; readonly fallacy?: number | undefined } & (
@@ -60,7 +67,7 @@ export const closingQuestionsInOrder = (course: Course): readonly ClosingQuestio
   return (topic ? remainingTopicQuestions(topic, foldProgress([])) : []).flatMap((ref): ClosingQuestion | [] => {
     if (ref.kind !== 'hand-written') return []
     const { ownerId, questionId } = ref
-    if (ownerId.includes('/')) return { questionId, lesson: course.lesson(ownerId) }
+    if (isLessonId(ownerId)) return { questionId, lesson: course.lesson(ownerId) }
     const { fallacy } = index.closingQuestions?.find(asked => asked.questionId === questionId) ?? {}
     const question = course.trackQuizzes()[ownerId]?.find(({ id }) => id === questionId)
     return question ? { questionId, question, fallacy } : []

@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { allLessons, findLesson } from '../../course/catalogue/course.ts'
 import type { PageLink } from '../../course/catalogue/page-links.ts'
 import { DESIGN_REVIEW_ID, designReviewOf } from '../../course/ideas/design-review.ts'
 import { routeToContinue } from '../../course/learner/route-progress.ts'
@@ -88,7 +88,7 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
     case 'briefs':
       return [model, [effectOfDesignEntry(value)]]
     case 'puzzles': {
-      const lesson = allLessons(model.course).find(({ id }) => id === value)
+      const lesson = findLesson(model.course, value)
       return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: puzzlePositionOf(lesson) }]]
     }
     case 'lesson-end':
@@ -224,7 +224,7 @@ const onCourseContentChoice = (model: AppModel, value: string): AppUpdateResult 
   if (route !== undefined) return [openRouteList(model, route.id), []]
   const exercise = findByMenuValue(value, 'exercise', course.exercises)
   if (exercise !== undefined) return [model, [{ type: 'open-exercise', id: exercise.id }]]
-  const lesson = allLessons(course).find(({ id }) => id === value)
+  const lesson = findLesson(course, value)
   if (lesson === undefined) return [model, []]
   // A lesson that is chosen by name has all its pages, so it is not resumed if "Continue" has skipped some.
   const lacksPages = !course.isWorkshopSelection && model.lastLesson?.lesson.pages.some(({ skipped }) => skipped)

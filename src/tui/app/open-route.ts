@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { findLesson } from '../../course/catalogue/course.ts'
 import { isQuizDone, wasReadElsewhere } from '../../course/learner/route-progress.ts'
 import { firstPageLeftOf } from '../../course/learner/whole-course.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
@@ -31,7 +31,7 @@ export const withReminder = (model: AppModel, openedAt: string): AppModel => {
 const withReminderOfLesson = (model: AppModel, id: string): AppModel => {
   const { course, progress } = model
   const { position } = progress
-  const lesson = allLessons(course).find(candidate => candidate.id === id)
+  const lesson = findLesson(course, id)
   if (lesson === undefined || position?.lesson !== id) return model
   const left = lesson.mainPages.slice(1).find(page => page.id === position.page)
   return left !== undefined && left.id === firstPageLeftOf(lesson, progress) ? withReminder(model, position.at) : model

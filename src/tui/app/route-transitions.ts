@@ -1,7 +1,7 @@
 import { firstUnreadPage } from '../../course/learner/route-progress.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route } from '../../course/route/route.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, stopAt } from '../../course/route/route.ts'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
 import {
   FALLACY_QUIZ_ENTRY,
@@ -21,7 +21,7 @@ import { goOnTo, openRouteList, openSuggestion } from './route-list-transitions.
 
 /** Called when the learner turns past the last page that the route shows of the lesson. */
 export const openAfterStop = (model: AppModel, route: Route, { lesson }: LessonState): AppUpdateResult => {
-  const stop = route.stops.find(candidate => candidate.lesson === lesson.id)
+  const stop = stopAt(route, lesson.id)
   const list = routeListOf(route.id, model)
   const next = entryAfterStop(list, lesson.id)
   const left = { ...popScreen(model), lastLesson: null }

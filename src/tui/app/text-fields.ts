@@ -3,6 +3,7 @@ import { pasteUnlockCode } from '../screens/workshop/workshop-keys.ts'
 import { isAmbiguousDigit, resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
 import { sanitizeLine } from '../terminal/sanitize.ts'
+import { isDigitKey } from '../widgets/keymap.ts'
 import { isErasingKey, type TextField, textAfterErasing } from '../widgets/prose/text-field.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { isCovered } from './current-screen.ts'
@@ -40,7 +41,7 @@ const typeIntoNumber = (model: AppModel, field: TextField<unknown>, character: s
     /^[\d.,e-]*$/.test(field.text) || isAmbiguousDigit(character)
       ? resolveIntendedKey(character, id => id === '-')
       : { id: character }
-  const typed = 'id' in intended && /^\d$/.test(intended.id) ? intended.id : character
+  const typed = 'id' in intended && isDigitKey(intended.id) ? intended.id : character
   if (field.isClosed && !/[\d.,-]/.test(typed)) return null
   // An ambiguous character stays in the field, so that enter refuses it. Dropping it would leave another number.
   const notice = 'hint' in intended && (field.text === '' || isAmbiguousDigit(character)) ? intended.hint : null

@@ -62,6 +62,11 @@ export interface PressedKey {
   readonly action: KeyAction | undefined
 }
 
+export const isDigitKey = (id: string): boolean => /^\d$/.test(id)
+
+/** The number of the option that a key chooses, from 1 to 9. */
+export const optionNumberOf = (id: string): number | null => (/^[1-9]$/.test(id) ? Number(id) : null)
+
 export type KeyScope =
   | 'everywhere'
   | 'lab'

@@ -1,4 +1,4 @@
-import { lessonsAndChapters } from '../../../course/catalogue/course.ts'
+import { findLessonOrChapter } from '../../../course/catalogue/course.ts'
 import { displayedPageNumber } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
@@ -32,9 +32,7 @@ const placeOf = (lesson: Lesson, page: LessonReport['pages'][number]): string =>
 const placeOfQuestion = (ownerId: string, questionId: string, course: ChosenCourse): string => {
   const { index } = courseOfQuizIn(course)
   const topic = whereQuestionIsTaught(index, { kind: 'hand-written', ownerId, questionId })
-  const lesson =
-    lessonsAndChapters(index).find(({ id }) => id === topic.id) ??
-    index.standInCases?.find(({ lesson }) => lesson === topic.id)
+  const lesson = findLessonOrChapter(index, topic.id) ?? index.standInCases?.find(({ lesson }) => lesson === topic.id)
   return lesson === undefined ? 'A question of the quiz' : `${headingOf(lesson)}, in the quiz`
 }
 

@@ -17,6 +17,7 @@ import { findFile } from '../../../files/list-files.ts'
 import { isListKey, screenAfterKeys } from '../../../tui/app/screen-after-keys.tsx'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { createTheme } from '../../../tui/terminal/theme.ts'
+import { isDigitKey } from '../../../tui/widgets/keymap.ts'
 import type { CommandContext } from '../../context.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
@@ -81,7 +82,7 @@ const parseKeys = (text: string, { kind, id, letters, lab, furtherKeys }: Outcom
       const isOwn = letters.includes(key) && (!known.includes(key) || screenLetterOf(lab, key) === key)
       return isOwn && !isTaken ? pressesOf(lab, key, kind === 'task' ? [] : letters) : key
     })
-  const unknown = keys.find(key => !known.includes(key) && !/^\d$/.test(key))
+  const unknown = keys.find(key => !known.includes(key) && !isDigitKey(key))
   if (unknown === undefined) return keys
   throw new UsageError(
     `--keys has ${quoted(unknown)}, which the ${kind} ${id} does not offer; use ${joinWithOr(known)}`,

@@ -1,7 +1,12 @@
 import { allLessons, allQuestionSets, type CourseIndex } from '../../../course/catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS } from '../../../course/generated/kinds.ts'
 import type { sandboxLabSummariesOf } from '../../../course/labs/labs.ts'
-import { countFinishedLessons, isBriefSolved, statusInCourse } from '../../../course/learner/completion.ts'
+import {
+  countFinishedLessons,
+  isBriefSolved,
+  isExercisePassed,
+  statusInCourse,
+} from '../../../course/learner/completion.ts'
 import {
   type CertaintyTally,
   INCIDENTS_PSEUDO_LESSON_ID,
@@ -96,7 +101,7 @@ const puzzlesSolved = ({ course, progress }: AchievementSource): Achievement => 
 const exercisesPassed = ({ course: { exercises }, progress }: AchievementSource): Achievement => ({
   id: 'exercises',
   title: 'Exercises',
-  done: exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length,
+  done: exercises.filter(({ id }) => isExercisePassed(id, progress)).length,
   total: exercises.length,
   verb: 'passed',
   items: exercises.flatMap(({ id, title }) => {

@@ -1,5 +1,6 @@
 import { type Case, variantOfCase } from '../../../course/cases/case.ts'
 import { solveCase } from '../../../course/cases/solve-case.ts'
+import { isLessonId } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { generateQuizQuestion } from '../../../course/generated/generators.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
@@ -47,7 +48,7 @@ const predictionAsQuestion = ({ lab }: Lesson, questionId: string): QuizQuestion
  */
 export function* loadQuestionInSlices(course: Course, ref: QuestionRef, timesAsked = 0): Sliced<LoadedQuestion> {
   if (ref.kind === 'generated') return generateQuizQuestion(ref.generatedKind, ref.seed)
-  const trackQuestions = ref.ownerId.includes('/') ? undefined : course.trackQuizzes()[ref.ownerId]
+  const trackQuestions = isLessonId(ref.ownerId) ? undefined : course.trackQuizzes()[ref.ownerId]
   const trackQuestion = trackQuestions?.find(({ id }) => id === ref.questionId)
   if (trackQuestion)
     return trackQuestion.kind === 'case' ? yield* prepareCase(trackQuestion, timesAsked) : trackQuestion

@@ -4,7 +4,7 @@ import type { DayResult } from '../../../design/explaining/day-result.ts'
 import { describeAimedFaults, describeDay } from '../../../design/explaining/facts.ts'
 import { resultTitlesOf, SEEDS } from '../../../design/judge-design.ts'
 import { editState } from '../../widgets/edit-state.ts'
-import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
+import { describeIdleKey, optionNumberOf, type PressedKey } from '../../widgets/keymap.ts'
 import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { scrollWindowOf } from '../../widgets/screen/scroll.ts'
@@ -230,7 +230,8 @@ export const onDesignKey = (state: DesignState, key: PressedKey, context: Screen
   if (action === 'tip') return onTip(state)
   if (action === 'next-round' || action === 'previous-round')
     return changeRound(state, action === 'next-round' ? 1 : -1, context)
-  if (/^[1-9]$/.test(id)) return openDay(state, Number(id) - 1)
+  const day = optionNumberOf(id)
+  if (day !== null) return openDay(state, day - 1)
   if (action === 'leave')
     return view.kind === 'board' ? withFocus(state, { row: null }) : show(state, { kind: 'board' })
   if (view.kind === 'board' || view.kind === 'week') return onBoardKey(state, key, context)

@@ -1,5 +1,6 @@
-import { allLessons } from '../../../course/catalogue/course.ts'
+import { findLesson } from '../../../course/catalogue/course.ts'
 import { type ExerciseSummary, withWarmUpsFirst } from '../../../course/exercises/exercise.ts'
+import { isExercisePassed } from '../../../course/learner/completion.ts'
 import { exerciseStatus } from '../../../course/learner/exercise-progress.ts'
 import { hasFinishedRoute } from '../../../course/learner/route-progress.ts'
 import { suggestionsAfter } from '../../../course/review/suggestions.ts'
@@ -16,7 +17,7 @@ const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 export const exerciseMenuEntries = (context: ScreenContext): DescribedMenuEntries => {
   const { course, progress, theme } = context
   const exercises = withWarmUpsFirst(course.exercises).map(({ id, title, about, after, minutes }) => {
-    const lesson = allLessons(course).find(candidate => candidate.id === after)
+    const lesson = findLesson(course, after)
     return {
       value: id,
       label: `${theme.glyph[STATUS_GLYPHS[exerciseStatus(progress.exercises.get(id))]]} ${title}`,
@@ -37,7 +38,7 @@ export const initiallyHighlightedExerciseId = (context: ScreenContext): string =
   if (suggested !== undefined) return suggested.id
   const isNewcomer = exercises.every(({ id, warmUp }) => warmUp || !progress.exercises.has(id))
   const candidates = isNewcomer ? withWarmUpsFirst(exercises) : exercises
-  return (candidates.find(({ id }) => !progress.exercises.get(id)?.passed) ?? candidates[0])?.id ?? ''
+  return (candidates.find(({ id }) => !isExercisePassed(id, progress)) ?? candidates[0])?.id ?? ''
 }
 
 export const homeEntryForExercises = ({
@@ -46,7 +47,7 @@ export const homeEntryForExercises = ({
 }: ScreenContext): DescribedMenuEntry<'exercises'> => {
   const entry = { value: 'exercises', label: 'Exercises' } as const
   if (exercises.length === 0) return { ...entry, suffix: 'none', about: 'This course has no exercises.' }
-  const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
+  const passed = exercises.filter(({ id }) => isExercisePassed(id, progress)).length
   const about =
     'Repair a few lines of TypeScript or Python in your own editor. netsplit runs them through hundreds of faults, and shows you a simple run that breaks them.'
   return { ...entry, suffix: describePractice(passed, exercises.length, 'passed'), about }

@@ -1,7 +1,6 @@
-import type { Track } from '../../../course/catalogue/course.ts'
-import { lessonsAndChapters } from '../../../course/catalogue/course.ts'
+import { findLessonOrChapter, type Track } from '../../../course/catalogue/course.ts'
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
-import { isBriefSolved } from '../../../course/learner/completion.ts'
+import { isBriefSolved, isExercisePassed } from '../../../course/learner/completion.ts'
 import { countPagesOfSubject } from '../../../course/learner/pages-read.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
 import { whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
@@ -71,7 +70,7 @@ const reviewRows = ({ course, schedule, nowMs }: ScreenContext): readonly Row[] 
     isFromOpenedLesson,
   }))
   const headingOfTopic = ({ id, title }: (typeof topics)[number]): string =>
-    headingOf(lessonsAndChapters(course).find(lesson => lesson.id === id) ?? { title })
+    headingOf(findLessonOrChapter(course, id) ?? { title })
   const { questions, inDays } = next
   const later = schedule.length - questions.length
   const remark = [
@@ -91,7 +90,7 @@ const reviewRows = ({ course, schedule, nowMs }: ScreenContext): readonly Row[] 
 
 const exerciseRows = (context: ScreenContext): readonly Row[] => {
   const { course, progress } = context
-  const isPassed = ({ id }: { readonly id: string }): boolean => progress.exercises.get(id)?.passed === true
+  const isPassed = ({ id }: { readonly id: string }): boolean => isExercisePassed(id, progress)
   const next = course.exercises.find(({ id }) => id === initiallyHighlightedExerciseId(context))
   const projects = groupBy(course.exercises, ({ project }) => project)
   return [

@@ -1,4 +1,4 @@
-import { allLessons, type OptionalPageSummary } from '../../../course/catalogue/course.ts'
+import { findLesson, type OptionalPageSummary } from '../../../course/catalogue/course.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { unopenedPageAt } from '../../../course/play/opened-page.ts'
@@ -29,9 +29,7 @@ export const WHAT_IF_MENU_VALUE = 'what-if'
 
 /** Pages that reveal the answer to a prediction are left out, because their titles would give it away. */
 const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPageSummary[] =>
-  allLessons(course)
-    .find(({ id }) => id === lesson)
-    ?.optionalPages.filter(({ task }) => task !== 'answer') ?? []
+  findLesson(course, lesson)?.optionalPages.filter(({ task }) => task !== 'answer') ?? []
 
 /** A workshop moves on together, so it stops at a lesson's end only to offer optional pages. */
 export const showsLessonEnd = (context: ScreenContext, lesson: string): boolean =>

@@ -1,4 +1,4 @@
-import { allLessons, type LessonSummary } from '../../../course/catalogue/course.ts'
+import { findLesson, type LessonSummary } from '../../../course/catalogue/course.ts'
 import { statusInCourse } from '../../../course/learner/completion.ts'
 import { lessonToContinue } from '../../../course/learner/next-to-learn.ts'
 import { placeOnRoute, routeToContinue } from '../../../course/learner/route-progress.ts'
@@ -35,7 +35,7 @@ export const nextStepOf = (source: Source): NextStep => {
   }
   const list = routeListOf(routeToContinue(course, progress)?.id, source)
   const isBesideRoute = list.route !== undefined && progress.currentRoute === null
-  const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
+  const lastLesson = findLesson(course, progress.position?.lesson)
   const sideLesson = isBesideRoute && lastLesson === lessonToContinue(course, progress) ? lastLesson : undefined
   return { list, entry: entryToContinue(list, source), sideLesson }
 }

@@ -1,6 +1,5 @@
-import type { Progress } from '../../../course/learner/progress.ts'
-import { INCIDENTS_PSEUDO_LESSON_ID } from '../../../course/learner/progress.ts'
-import { describeIdleKey, type KeyAction, type PressedKey } from '../../widgets/keymap.ts'
+import { INCIDENTS_PSEUDO_LESSON_ID, type Progress } from '../../../course/learner/progress.ts'
+import { describeIdleKey, isDigitKey, type KeyAction, type PressedKey } from '../../widgets/keymap.ts'
 import { digitsUpTo, type NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { savedIncidentShareText } from './incident-entries.ts'
@@ -141,7 +140,7 @@ export const onIncidentKey = (
   if (phase.kind === 'filter') return onFilterKey(state, action)
 
   const { options, keys } = incidentPageOf(state, context)
-  const option = /^[1-9]$/.test(id) ? options?.[Number(id) - 1] : undefined
+  const option = isDigitKey(id) ? options?.[Number(id) - 1] : undefined
   if (option) return choose(state, option)
   const press = keys?.find(({ key }) => key === id)?.press
   if (press) return press()

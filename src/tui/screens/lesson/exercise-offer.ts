@@ -1,4 +1,5 @@
 import type { ExerciseSummary } from '../../../course/exercises/exercise.ts'
+import { isExercisePassed } from '../../../course/learner/completion.ts'
 import { isLastPage } from '../../../course/play/page-position.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
@@ -20,7 +21,7 @@ export const exerciseOffersOf = (
   if (!isLastPage(state) || quizOfPage(state) !== null) return []
   const ofLesson = course.exercises.filter(({ after, warmUp }) => after === lesson.id && !warmUp)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
-    exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
+    exercises.find(({ id }) => !isExercisePassed(id, progress)) ?? exercises[0]
   const keyFor = (letter: string): string =>
     offeredScreenLettersOf(state).some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))

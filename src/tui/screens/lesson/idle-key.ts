@@ -4,7 +4,7 @@ import { currentPageOf } from '../../../course/play/page-position.ts'
 import { screenLetterOf } from '../../../engine/lab/definition/screen-letter.ts'
 import { isPlaying } from '../../../engine/player/playback-state.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
-import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
+import { describeIdleKey, isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import { describeIdleKeyInQuestion } from '../question/question-keys.ts'
 import type { LessonScreenTransition } from './lesson-keys.ts'
 import { isMoveKey, type LessonState } from './lesson-state.ts'
@@ -20,7 +20,7 @@ const describeMeantSwitch = ({ controls, chosenRow, run }: LessonState, id: stri
     ...switches.slice(0, chosenRow),
     ...run.session.lab.knobs.filter(({ key }) => key !== null && moves.includes(key)),
   ]
-  const knob = /^\d$/.test(id)
+  const knob = isDigitKey(id)
     ? (knobs.find(({ values }) => values.some(({ label }) => label.startsWith(id))) ?? knobs[0])
     : knobs.find(({ label }) => label[0]?.toLowerCase() === id)
   if (knob === undefined) return undefined

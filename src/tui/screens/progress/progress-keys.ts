@@ -6,7 +6,7 @@ import { RETRY_QUIZ_ID } from '../../../course/quiz/scores.ts'
 import { formatReviewDay } from '../../../course/review/due.ts'
 import type { Miss } from '../../../course/review/misses.ts'
 import { MAX_PROSE_COLUMNS } from '../../terminal/wrap-text.ts'
-import type { PressedKey } from '../../widgets/keymap.ts'
+import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { OpenLessonEffect } from '../../widgets/screen/effect.ts'
@@ -133,7 +133,7 @@ export const onProgressKey = (
 ): ProgressTransition => {
   if (openMistakeOf(state, context) !== undefined) return onMistakeKey(state, key, context)
   const { id, action } = key
-  const number = id === NEXT_KEY ? 1 : state.record !== null && /^\d$/.test(id) ? Number(id) : 0
+  const number = id === NEXT_KEY ? 1 : state.record !== null && isDigitKey(id) ? Number(id) : 0
   const thing = number > 0 ? thingsToDo(context)[number - 1] : undefined
   if (thing !== undefined && thing.kind !== 'retry') return { state, leadsTo: thing }
   if (thing !== undefined || id === TRY_AGAIN_KEY)

@@ -1,5 +1,5 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
-import { isBriefSolved } from '../../../course/learner/completion.ts'
+import { isBriefSolved, isExercisePassed } from '../../../course/learner/completion.ts'
 import { countPagesOfStop, sumPageCounts } from '../../../course/learner/pages-read.ts'
 import { lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import { hasFinishedRoute, placeOnRoute, routeToContinue } from '../../../course/learner/route-progress.ts'
@@ -60,7 +60,7 @@ const describeQuizzes = ({ course, progress }: ProgressSource): readonly string[
 const describePractice = ({ course, progress }: ProgressSource): readonly string[] => {
   const counts = {
     puzzle: allLessons(course).filter(({ id }) => lessonProgress(progress, id).solvedUnaided).length,
-    exercise: course.exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length,
+    exercise: course.exercises.filter(({ id }) => isExercisePassed(id, progress)).length,
     design: course.briefs.filter(brief => isBriefSolved(brief, progress)).length,
     incident: countSolvedIncidents(progress),
   }

@@ -1,5 +1,11 @@
-import type { Certainty, QuizAnswer } from '../../../course/questions/grade.ts'
-import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../../course/questions/grade.ts'
+import {
+  CERTAINTY_FAIRLY_SURE,
+  CERTAINTY_GUESSED,
+  CERTAINTY_SURE,
+  type Certainty,
+  type QuizAnswer,
+} from '../../../course/questions/grade.ts'
+import { isDigitKey } from '../../widgets/keymap.ts'
 import { isErasingKey } from '../../widgets/prose/text-field.ts'
 import { type AskedQuantity, readNumber } from './read-number.ts'
 
@@ -115,5 +121,5 @@ export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUp
     const picked = key === 'ctrl+u' ? [] : input.picked.slice(0, -1)
     return withoutSubmitting({ ...input, picked, hasErased: true })
   }
-  return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutSubmitting(input)
+  return isDigitKey(key) ? pickOption(input, Number(key)) : withoutSubmitting(input)
 }

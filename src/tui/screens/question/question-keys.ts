@@ -1,7 +1,7 @@
 import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
 import { gradeAnswer } from '../../../course/questions/grade.ts'
-import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
+import { describeIdleKey, isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import { isKeyBoundInAnswerInput, onAnswerInputKey, submitNumber } from './answer-input.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
@@ -46,7 +46,7 @@ export const onCurrentQuestionKey = (
 export const describeIdleKeyInQuestion = ({ feedback, input }: QuizState, key: PressedKey): string => {
   if (feedback === null)
     return `Answer first: ${input.format === 'number' ? 'type a number' : `press a number from 1 to ${input.displayOrder.length}`}.`
-  return /^\d$/.test(key.id) || isKeyBoundInAnswerInput(input, key.id)
+  return isDigitKey(key.id) || isKeyBoundInAnswerInput(input, key.id)
     ? 'You have answered this one. Press enter to go on.'
     : describeIdleKey(key, 'Press enter to go on.')
 }

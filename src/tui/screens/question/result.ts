@@ -1,5 +1,5 @@
 import type { GradableQuestion } from '../../../course/play/gradable-question.ts'
-import { CERTAINTY_SURE, gradeAnswer } from '../../../course/questions/grade.ts'
+import { answerKeyOf, CERTAINTY_SURE } from '../../../course/questions/grade.ts'
 import { isSnippet } from '../../../course/questions/snippet.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
@@ -30,8 +30,8 @@ export const quizScoreLines = (results: readonly AnsweredQuestion[], columns: nu
 export const answersWithReasons = (
   question: GradableQuestion,
 ): readonly { readonly answer: string; readonly reason: string }[] =>
-  gradeAnswer(question, { kind: 'choices', choices: [] })
-    .options.filter(({ right }) => right)
+  answerKeyOf(question)
+    .filter(({ right }) => right)
     .map(({ say, why }, index) => {
       if (isSnippet(question)) return { answer: say.replace(/^line \d+/, 'The guilty line'), reason: why }
       const answer = question.kind === 'line' ? say.replace(/^line \d+: /, '') : say.replace(/\.$/, '')

@@ -2,7 +2,7 @@ import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
 import type { QuestionRef } from '../../../course/quiz/quiz-topic.ts'
 import { pickReviewQuestions } from '../../../course/review/due.ts'
 import { jumpToStop, tickStageRun } from '../../../engine/player/playback.ts'
-import type { PressedKey } from '../../widgets/keymap.ts'
+import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { isKeyBoundInAnswerInput } from '../question/answer-input.ts'
@@ -60,7 +60,7 @@ const onResultKey = (
   const resultPageIndex = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
   if (resultPageIndex !== current && resultPageIndex in pages)
     return { state: { ...state, resultPageIndex, lookedUp: undefined } }
-  const missed = /^[1-9]$/.test(id) ? pages[current]?.[Number(id) - 1] : undefined
+  const missed = isDigitKey(id) ? pages[current]?.[Number(id) - 1] : undefined
   if (missed === undefined) return { state }
   const { page } = missed
   if (page === undefined)

@@ -4,6 +4,7 @@ import { lessonProgress } from '../../../course/learner/progress.ts'
 import { QUESTIONS_PER_ROUND } from '../../../course/quiz/quiz-topic.ts'
 import { needsItsLesson } from '../../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, whereAnswerIsExplained, whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
+import { stopAt } from '../../../course/route/route.ts'
 import { CASES_TOPIC } from '../../../course/workshop/stand-in-cases.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
@@ -57,7 +58,7 @@ const describeTeachingLesson = (
   const { id, title, page } = whereQuestionIsTaught(course, currentRef)
   const fallacy = fallacyOfLesson(course, page?.lesson) ?? course.standInCases?.find(({ lesson }) => lesson === id)
   if (fallacy !== undefined) return `Fallacy ${fallacy.fallacy}: "${sanitizeLine(fallacy.title)}"`
-  const stop = topic.route?.stops.find(({ lesson }) => lesson === page?.lesson)
+  const stop = stopAt(topic.route, page?.lesson)
   if (stop !== undefined) return `From "${sanitizeLine(stop.title)}"`
   // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   const source = page ? { lesson: id, lessonTitle: title } : whereAnswerIsExplained(course, currentRef)

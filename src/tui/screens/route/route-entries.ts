@@ -3,7 +3,7 @@ import { hasReadChapter } from '../../../course/learner/pages-read.ts'
 import { firstUnreadPage, hasFinishedRoute, isQuizDone } from '../../../course/learner/route-progress.ts'
 import { hasQuestions, type QuizTopic, quizTopicOfTrack } from '../../../course/quiz/quiz-topic.ts'
 import { isSuggestionDone, suggestionsAfter } from '../../../course/review/suggestions.ts'
-import { findRoute, isStory, type Route, type SuggestionAfterRoute } from '../../../course/route/route.ts'
+import { findRoute, isStory, type Route, type SuggestionAfterRoute, stopAt } from '../../../course/route/route.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { sum } from '../../../engine/kernel/sum.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
@@ -141,7 +141,7 @@ const waysOnFromStory = (route: Route, context: ScreenContext): DescribedMenuEnt
 export const UNREAD_PAGES_MENU_VALUE = 'unread-pages'
 
 const entriesForUnreadPages = (route: Route, { progress }: ScreenContext): DescribedMenuEntries => {
-  const stop = route.stops.find(({ lesson }) => lesson === firstUnreadPage(route, progress)?.lesson)
+  const stop = stopAt(route, firstUnreadPage(route, progress)?.lesson)
   if (stop === undefined || hasFinishedRoute(route, progress)) return []
   const about = `The route is finished once you have read them. The first is in "${sanitizeLine(stop.title)}".`
   return [{ value: UNREAD_PAGES_MENU_VALUE, label: 'Pages that you skipped', about }]

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { allLessons } from '../../../course/catalogue/course.ts'
-import { isStory } from '../../../course/route/route.ts'
+import { findLesson } from '../../../course/catalogue/course.ts'
+import { isStory, stopAt } from '../../../course/route/route.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { blankLine, joinColumns, type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
@@ -54,9 +54,9 @@ const drawEntries = ({ list, highlighted }: RouteListView, { columns, rows }: Si
 const describeEntry = ({ list, highlighted }: RouteListView, context: ScreenContext): readonly string[] => {
   const { kind, id, about } = highlighted
   const folder = context.hasExplicitExerciseFolder ? 'your --dir' : `${DEFAULT_WORKSPACE_NAME}/`
-  const { ask, endsWithBreak } = (kind === 'stop' && list.route?.stops.find(({ lesson }) => lesson === id)) || {}
+  const { ask, endsWithBreak } = (kind === 'stop' && stopAt(list.route, id)) || {}
   const isExcerpt = kind === 'stop' && list.route !== undefined && !isStory(list.route)
-  const lesson = allLessons(context.course).find(candidate => candidate.id === id)
+  const lesson = findLesson(context.course, id)
   const excerptRead = kind === 'lesson' && lesson ? describeExcerptRead(lesson, context) : undefined
   const next = highlighted === list.entries.at(-1) ? (list.route?.next ?? []).filter(({ ask }) => !ask) : []
   return [

@@ -1,5 +1,5 @@
 import type { Track } from '../../../course/catalogue/course.ts'
-import { isBriefSolved, statusInCourse } from '../../../course/learner/completion.ts'
+import { isBriefSolved, isExercisePassed, statusInCourse } from '../../../course/learner/completion.ts'
 import { lessonToContinue } from '../../../course/learner/next-to-learn.ts'
 import { countPagesOfLesson, countPagesOfStop, type PageCount } from '../../../course/learner/pages-read.ts'
 import {
@@ -68,7 +68,7 @@ const practiceEntries = ({ kind, id }: Practice, { course, progress }: Source): 
           title: `Exercise: ${title}`,
           about,
           minutes,
-          isDone: progress.exercises.get(id)?.passed === true,
+          isDone: isExercisePassed(id, progress),
         }))
     case 'design':
       return course.briefs

@@ -11,7 +11,7 @@ import { commandMenuItemsFor, type SelectableMapItem } from '../../../engine/lab
 import type { LabSession } from '../../../engine/lab/session/session.ts'
 import { applyViewAction } from '../../stage/run-controls.ts'
 import { editState } from '../../widgets/edit-state.ts'
-import type { PressedKey } from '../../widgets/keymap.ts'
+import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import { cursorAfterKey } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
@@ -207,7 +207,7 @@ function* onKey(state: SandboxState, key: PressedKey, context: ScreenContext): S
   const { focus, size, theme } = context
   const showsOnlyStage = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   // Ignore a digit while a small screen hides the menu. Otherwise the learner would choose an entry without seeing it.
-  if (showsOnlyStage && menuItemsOf(state) !== null && /^[0-9]$/.test(key.id)) return { state }
+  if (showsOnlyStage && menuItemsOf(state) !== null && isDigitKey(key.id)) return { state }
   if (state.list) return yield* onMoveKey(state, key)
   return (yield* onMenuKey(state, key)) ?? (yield* onModeKey(state, key))
 }

@@ -6,7 +6,7 @@ import { onSpace } from '../../../engine/player/lab-keys.ts'
 import { pauseStageRun, stepStoryLine } from '../../../engine/player/stage-run.ts'
 import { VERBS } from '../../../engine/player/what-if/subjects.ts'
 import { editState } from '../../widgets/edit-state.ts'
-import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
+import { describeIdleKey, isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf, type Pane } from '../../widgets/screen/layout.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
@@ -165,7 +165,7 @@ const onOtherKey = (state: OpenWhatIf, key: PressedKey, context: ScreenContext):
   const { place, questions } = state
   const verb = VERBS.find(one => one.key === key.id)
   if (verb) return openVerb(state, verb)
-  if (!/^\d$/.test(key.id)) return { state, notice: describeIdleKey(key) }
+  if (!isDigitKey(key.id)) return { state, notice: describeIdleKey(key) }
   const cursor = isList(place) ? digitsOfList(place).indexOf(Number(key.id)) : -1
   if (cursor >= 0) return onEnter(withCursor(state, cursor), context)
   if (chosenRowOf(place)) return { state, notice: 'This row takes no number. Change it with ← →.' }

@@ -1,5 +1,5 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
-import type { PressedKey } from '../../widgets/keymap.ts'
+import { optionNumberOf, type PressedKey } from '../../widgets/keymap.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { WorkshopRole } from '../../widgets/workshop-state.ts'
 import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
@@ -44,8 +44,9 @@ export const onVoteKey = (
   if (rounds === null || task.kind !== 'predict') return null
   const voting = { ...state, task }
   const lastRound = state.lesson.isQuick ? 1 : 2
-  if (/^[1-9]$/.test(id))
-    return role === 'instructor' ? { state } : answerPrediction(voting, Number(id), Math.min(lastRound, rounds + 1))
+  const digit = optionNumberOf(id)
+  if (digit !== null)
+    return role === 'instructor' ? { state } : answerPrediction(voting, digit, Math.min(lastRound, rounds + 1))
   if (action !== 'toggle-playback' && action !== 'next') return null
   if (rounds >= lastRound || role === 'instructor')
     return action === 'toggle-playback'

@@ -1,4 +1,4 @@
-import type { PressedKey } from '../../widgets/keymap.ts'
+import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import {
   BACK_FROM_FIELD_KEY,
   BACK_FROM_FIELD_NOTICE,
@@ -36,7 +36,7 @@ const onLockedPageKey = (
     return role === 'instructor' ? null : { state, notice: BACK_FROM_FIELD_NOTICE }
   if (/^[a-z]$/i.test(id)) return { state, notice: 'The code has only digits. To leave, press esc.' }
   if (isErasingKey(id)) return { state, workshop: { typedUnlockDigits: textAfterErasing(typedUnlockDigits, id) } }
-  const digits = /^\d$/.test(id) ? typedUnlockDigits + id : typedUnlockDigits
+  const digits = isDigitKey(id) ? typedUnlockDigits + id : typedUnlockDigits
   if (unlocksCurrentPage(state, digits) || (role === 'instructor' && action === 'next'))
     return unlock(state, code, workshop)
   if (digits.length < code.length) return { state, workshop: { typedUnlockDigits: digits } }
@@ -85,7 +85,7 @@ const onVoteKeyIgnoringDoubleTap = (
 
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonScreenTransition => {
   const { banner } = context.workshop
-  const isVoteKey = /^\d$/.test(key.id) || key.action === 'toggle-playback'
+  const isVoteKey = isDigitKey(key.id) || key.action === 'toggle-playback'
   const transition = typeof banner === 'object' && isVoteKey ? onVoteKeyIgnoringDoubleTap(state, key, context) : null
   return { state, ...transition, workshop: { ...transition?.workshop, banner: null } }
 }

@@ -1,4 +1,4 @@
-import { allLessons } from '../../../course/catalogue/course.ts'
+import { findLesson } from '../../../course/catalogue/course.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { firstPageLeftOf } from '../../../course/learner/whole-course.ts'
 import type { ScreenContext } from './context.ts'
@@ -6,7 +6,7 @@ import type { OpenLessonEffect } from './effect.ts'
 
 /** Opens a lesson as the whole course does, without the pages that have been read. A workshop stays together. */
 export const effectToContinueLesson = ({ course, progress, workshop }: ScreenContext, id: string): OpenLessonEffect => {
-  const lesson = allLessons(course).find(candidate => candidate.id === id)
+  const lesson = findLesson(course, id)
   const isAlone = workshop.role === 'alone' && !course.isWorkshopSelection
   const hasReadSome = lessonProgress(progress, id).pagesRead.length > 0
   const page = lesson && isAlone && hasReadSome ? firstPageLeftOf(lesson, progress) : undefined

@@ -1,4 +1,4 @@
-import { allLessons } from '../../../../course/catalogue/course.ts'
+import { findLesson } from '../../../../course/catalogue/course.ts'
 import { isUndecided } from '../../../../design/explaining/day-result.ts'
 import { describeLongFault, formatBound, shortestBoundOf } from '../../../../design/explaining/describe-long-faults.ts'
 import { type DayExplanation, explainDay, explainExample } from '../../../../design/explaining/explain-day.ts'
@@ -74,7 +74,7 @@ const drawLesson = (
   { paragraph }: Writer,
   { course }: ScreenContext,
 ): readonly Line[] => {
-  const lesson = allLessons(course).find(({ id }) => id === mechanismTextsOf(day.design, cause).lesson)
+  const lesson = findLesson(course, mechanismTextsOf(day.design, cause).lesson)
   return paragraph(lesson ? `The lesson "${lesson.title}" explains this.` : '', 'dim')
 }
 

@@ -9,7 +9,7 @@ import type { Page } from '../../../../course/lesson/page.ts'
 import { selfStudyMinutes } from '../../../../course/lesson/self-study-minutes.ts'
 import { isFullWidthPage } from '../../../../course/lesson/to-remember-page.ts'
 import { currentPageOf, isLastPage } from '../../../../course/play/page-position.ts'
-import { findRoute } from '../../../../course/route/route.ts'
+import { findRoute, stopAt } from '../../../../course/route/route.ts'
 import { formatCount } from '../../../../engine/kernel/plural.ts'
 import { formatTimeOf } from '../../../stage/time-bar.ts'
 import { type Line, lineWidth } from '../../../terminal/line.ts'
@@ -103,7 +103,7 @@ const activityAfterLastPage = (
 ): NextActivity | null => {
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
-    const stop = route.stops.find(({ lesson }) => lesson === id)
+    const stop = stopAt(route, id)
     const next = entryAfterStop(routeListOf(route.id, context), id)
     if (stop?.ask !== undefined) return { label: 'a question' }
     return { label: stop && suggestsBreak(stop, next) ? 'a break' : labelOfNextOnRoute(route, next) }

@@ -22,18 +22,11 @@ import {
 import { type StageRun, stageRunWithSession, withDirection } from '../../../../engine/player/stage-run.ts'
 import { namedMomentOf } from '../../../../engine/player/stops.ts'
 import { hasLiveContent } from '../../../stage/requested-sections.ts'
-import type { KeyAction } from '../../../widgets/keymap.ts'
+import { type KeyAction, optionNumberOf } from '../../../widgets/keymap.ts'
 import { digitsUpTo } from '../../../widgets/prose/numbered-options.ts'
 import { type PageState, withRun, withTaskChanges } from '../page-state.ts'
 import { correctOptionEvents, feedbackOnAnswer, type Marks, optionLines } from './prediction-options.ts'
-import {
-  digitOf,
-  type EnterAction,
-  skipOnEnter,
-  type TaskKind,
-  type TaskTransition,
-  turnPageOnEnter,
-} from './task-kind.ts'
+import { type EnterAction, skipOnEnter, type TaskKind, type TaskTransition, turnPageOnEnter } from './task-kind.ts'
 
 export interface PredictionTask extends TaskOf<'predict'>, Marks {
   /**
@@ -143,7 +136,7 @@ export const predictionKind: TaskKind<PredictionTask> = {
   enter,
   onKey(state, key) {
     if (state.task.phase === 'started' || PAGE_ACTIONS.includes(key.action)) return null
-    const digit = digitOf(key)
+    const digit = optionNumberOf(key.id)
     return digit === null ? { state } : answerPrediction(state, digit)
   },
   onTick: (state, elapsedMs, progress) => judge(withRun(state, tickStageRun(state.run, elapsedMs)), progress),

@@ -2,6 +2,7 @@ import { lessonProgress } from '../../../../course/learner/progress.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { screenLettersOf } from '../../../../engine/lab/definition/screen-letter.ts'
 import { isPlaying } from '../../../../engine/player/playback-state.ts'
+import { optionNumberOf } from '../../../widgets/keymap.ts'
 import { resetSkipWarning } from '../page-state.ts'
 import {
   beforeMoveInPuzzle,
@@ -15,7 +16,7 @@ import {
 } from './puzzle-keys.ts'
 import { breakPuzzleLines, explainedPuzzleLines, holdPuzzleLines } from './puzzle-lines.ts'
 import { dayResultsOf, NEW_ATTEMPT_FIELDS, type PuzzleState, type PuzzleTask } from './puzzle-state.ts'
-import { digitOf, type EnterAction, skipOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
+import { type EnterAction, skipOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
 
 const EXPLAIN: EnterAction<PuzzleTask> = {
   does: 'explain',
@@ -53,7 +54,7 @@ export const puzzleKind: TaskKind<PuzzleTask> = {
     )
   },
   onKey(state, key) {
-    const digit = digitOf(key)
+    const digit = optionNumberOf(key.id)
     const offered = screenLettersOf(state.task.lab, currentPageOf(state).offeredKeys)
     return digit === null || offered.includes(key.id) ? null : onDigitInPuzzle(state, digit)
   },

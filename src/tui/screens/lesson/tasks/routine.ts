@@ -14,7 +14,7 @@ import { jumpToStop, playStageRun, showResult } from '../../../../engine/player/
 import { isPlaying } from '../../../../engine/player/playback-state.ts'
 import { keptStepsOf, numberedChoicesOf, verdictOnCase } from '../../../../engine/player/routine-verdict.ts'
 import type { Verdict } from '../../../../engine/player/verdict.ts'
-import type { KeyAction, PressedKey } from '../../../widgets/keymap.ts'
+import { isDigitKey, type KeyAction, type PressedKey } from '../../../widgets/keymap.ts'
 import { resetSkipWarning, withTaskChanges } from '../page-state.ts'
 import { GOAL_IS_OPEN, solvedPaneOf } from './goal.ts'
 import { nextTrialOf } from './next-trials.ts'
@@ -107,7 +107,7 @@ const digitsOf = (trial: Trial): readonly number[] => numberedChoicesOf(trial).m
 const describeDigits = (trial: Trial): string => joinWithOr(digitsOf(trial).map(String))
 
 const onDigit = (state: RoutineState, { id }: PressedKey): Transition | null => {
-  if (!/^\d$/.test(id)) return null
+  if (!isDigitKey(id)) return null
   const trial = state.task.trial!
   if (openSituationOf(trial) === null)
     return { state, notice: `Your choices are made. Press ${isWon(state) ? '! to try others' : 'u to choose again'}.` }

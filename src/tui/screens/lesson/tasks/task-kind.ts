@@ -127,5 +127,3 @@ export const skipOnEnter = <Task extends ResolvedTask>(
   hint: Pick<KeyHint, 'label' | 'short'>,
   warning: string,
 ): EnterAction<Task> => ({ ...hint, does: 'skip', perform: state => warnOrSkip(state, warning) })
-
-export const digitOf = ({ id }: PressedKey): number | null => (/^[1-9]$/.test(id) ? Number(id) : null)
