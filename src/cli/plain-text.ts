@@ -3,15 +3,12 @@ import { plainText } from '../tui/terminal/line.ts'
 import { sanitize } from '../tui/terminal/sanitize.ts'
 import { createTheme } from '../tui/terminal/theme.ts'
 import { stringWidth } from '../tui/terminal/width.ts'
-import { wrapText } from '../tui/terminal/wrap-text.ts'
+import { wrapToWidth } from '../tui/terminal/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
-export const wrapPlainText = (text: string, columns: number): readonly string[] => {
-  // By default `wrapText` would cap the width, to keep prose narrow on a wide screen.
-  const maxColumns = columns
-  return wrapText(text, columns, maxColumns).map(plainText)
-}
+export const wrapPlainText = (text: string, columns: number): readonly string[] =>
+  wrapToWidth(text, columns).map(plainText)
 
 /** The lines after the first get a hanging indent as wide as `prefix`. */
 export const wrapParagraph = (text: string, prefix = ''): string =>

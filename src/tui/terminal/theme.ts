@@ -179,3 +179,6 @@ export const createTheme = ({
     },
   }
 }
+
+/** For measuring and checking, where nothing is shown. */
+export const PLAIN_THEME = createTheme({ colour: false, unicode: true })

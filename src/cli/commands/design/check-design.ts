@@ -18,7 +18,9 @@ import { type DayExplanation, type ExampleExplanation, explainDay } from '../../
 import { judgeDesign, resultTitlesOf } from '../../../design/judge-design.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { runToCompletion } from '../../../engine/kernel/sliced.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import { LabError } from '../../../engine/lab/definition/lab-error.ts'
+import { plainText } from '../../../tui/terminal/line.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { wrapText } from '../../../tui/terminal/wrap-text.ts'
 import type { CommandContext } from '../../context.ts'
@@ -45,7 +47,7 @@ const readChoices = (
 const markOf = (passes: boolean): string => (passes ? 'pass' : 'FAIL')
 
 export const indented = (text: string): readonly string[] =>
-  wrapText([{ text }], 74).map(row => `      ${row.map(span => span.text).join('')}`)
+  wrapText([{ text }], 74).map(row => `      ${plainText(row)}`)
 
 export const formatExample = ({
   heading,
@@ -118,7 +120,7 @@ export const checkDesign = (brief: Brief, set: string, json: boolean, context: C
   const results = runToCompletion(
     judgeDesign(design, challenge, soFar => {
       const next = titles[soFar.length]
-      showStatus(next ? `Running: ${next}` : `Confirming: ${soFar.reduce((sum, { runs }) => sum + runs, 0)} runs`)
+      showStatus(next ? `Running: ${next}` : `Confirming: ${sum(soFar.map(({ runs }) => runs))} runs`)
     }),
   )
   showStatus('')

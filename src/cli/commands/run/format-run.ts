@@ -117,12 +117,15 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
   ].join('\n')
 }
 
-export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boolean): string => {
+/** The time and the text. */
+export const cellsOfStoryLine = ({ atUs, end, kind, text }: RunReport['story'][number], unicode: boolean): string[] => {
   const { note, dash } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
-  const rows = story.map(({ atUs, end, kind, text }) => {
-    const glyph = kind === 'finding' ? `${note} ` : ''
-    return [`${formatUsSpan(atUs, end?.atUs, 3).replace('–', dash)} s`, `${glyph}${sanitizeLine(text)}`]
-  })
+  const glyph = kind === 'finding' ? `${note} ` : ''
+  return [`${formatUsSpan(atUs, end?.atUs, 3).replace('–', dash)} s`, `${glyph}${sanitizeLine(text)}`]
+}
+
+export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boolean): string => {
+  const rows = story.map(line => cellsOfStoryLine(line, unicode))
   return `${formatTable(rows, ['right', 'left'], '').join('\n')}\n`
 }
 

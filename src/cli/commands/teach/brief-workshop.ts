@@ -17,6 +17,7 @@ import { labelOfChoice } from '../../../design/briefs/open/positions.ts'
 import { ROW_LABELS } from '../../../design/briefs/open/subject.ts'
 import { describeAimedFaults, describeDay, describeLoad } from '../../../design/explaining/facts.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { UsageError } from '../../usage-error.ts'
@@ -62,7 +63,7 @@ const renderPlan = ({ brief, challenges, designMinutes, command }: BriefWorkshop
     ]),
     { minutes: closing, title: 'Closing: which of these faults could strike your own system?' },
   ]
-  const startOf = (index: number): number => activities.slice(0, index).reduce((sum, each) => sum + each.minutes, 0)
+  const startOf = (index: number): number => sum(activities.slice(0, index).map(({ minutes }) => minutes))
   const rows = activities.map(({ minutes, title }, at) => [formatWorkshopTime(startOf(at)), `${minutes} min`, title])
   const left = brief.rounds.length - challenges.length
   return [

@@ -6,6 +6,7 @@ import { plannedSystemOf } from '../../../design/pictures/planned-system.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import { blankLine, type Line, line } from '../../terminal/line.ts'
 import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { centredWindowOfList } from '../../widgets/prose/list-window.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
@@ -86,7 +87,7 @@ export const drawFindings = (
     if (theme.screenReader) return line(`${isSelected ? 'Selected: ' : ''}${told.title}.`)
     const title = `${index + 1} ${told.title.slice(told.title.indexOf(': ') + 2)}`
     return [
-      ...line(isSelected ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+      ...cursorMargin(isSelected, theme),
       ...markLine('failed', theme),
       ...line(title, isSelected ? 'accent' : 'plain'),
     ]

@@ -17,6 +17,7 @@ import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { pluralOf } from '../../../engine/kernel/plural.ts'
 import { type Line, line, lineWidth } from '../../terminal/line.ts'
 import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { centredWindowOfList } from '../../widgets/prose/list-window.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
@@ -105,7 +106,7 @@ const drawTable = ({ own, days, cursor }: OwnDesignState, { theme, size }: Scree
   const rows = ids.map((id, index): Line => {
     const day = days[index]
     return [
-      ...line(index === cursor ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+      ...cursorMargin(index === cursor, theme),
       ...drawMark(day),
       ...line(id.padEnd(idColumns), index === cursor ? 'accent' : 'plain'),
       ...line(promisesOf(day).padEnd(promiseColumns), day?.broken.length ? 'bad' : 'plain'),

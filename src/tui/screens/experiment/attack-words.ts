@@ -5,11 +5,10 @@ import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
-import { proseLines } from '../../widgets/prose/prose-lines.ts'
+import { proseLines, textLine } from '../../widgets/prose/prose-lines.ts'
 import { checklistLine, conditionMark } from '../lesson/checklist.ts'
 import { goalLines } from '../lesson/tasks/goal-lines.ts'
 import { tipsShownOf } from '../lesson/tips.ts'
-import { words } from '../what-if/list-lines.ts'
 import { attackVerdictOf, hasWonAttack } from './act.ts'
 import { adviceOf } from './advice.ts'
 import { type ExperimentRun, type ExperimentState, openingUsOf } from './experiment-state.ts'
@@ -42,13 +41,13 @@ const goalLinesOf = (state: ExperimentState, columns: number, theme: Theme, form
 /** The verdict or else some advice, and the latest tip. The newer of the two comes last. */
 export const attackMessagesOf = (state: ExperimentState, theme: Theme): readonly Line[] => {
   const { kind, text, reasons = [] } = attackVerdictOf(state)
-  if (kind === 'solved') return text === '' || isUnderWay(state) ? [] : [words(text, 'ok')]
+  if (kind === 'solved') return text === '' || isUnderWay(state) ? [] : [textLine(text, 'ok')]
   const explainsRun = kind === 'lost' || reasons.length > 0
   const said = isUnderWay(state) || state.list ? '' : explainsRun ? text : (adviceOf(state) ?? text)
   const verdict =
-    said === '' ? [] : [[...(kind === 'lost' ? conditionMark(false, theme) : []), ...words(said, 'accent')]]
+    said === '' ? [] : [[...(kind === 'lost' ? conditionMark(false, theme) : []), ...textLine(said, 'accent')]]
   const tip = state.scene.goal!.tips[tipsShownOf(state.page) - 1]
-  const tips = tip === undefined ? [] : [[...line('Tip: ', 'strong'), ...words(tip)]]
+  const tips = tip === undefined ? [] : [[...line('Tip: ', 'strong'), ...textLine(tip)]]
   return state.planOfTip === state.plan ? [...verdict, ...tips] : [...tips, ...verdict]
 }
 

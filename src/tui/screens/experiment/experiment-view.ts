@@ -9,6 +9,8 @@ import type { Size } from '../../terminal/size.ts'
 import type { Style, Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { layoutOf, type Pane } from '../../widgets/screen/layout.ts'
@@ -18,7 +20,6 @@ import { pageStageOf } from '../lesson/page-run.ts'
 import { hintOfPerson } from '../lesson/page-scene.ts'
 import { type PageStage, planStage } from '../lesson/page-stage.ts'
 import { kindOf } from '../lesson/tasks/kinds.ts'
-import { pointer, words } from '../what-if/list-lines.ts'
 import { whatIfShowListOf } from '../what-if/what-if-picture.ts'
 import { adviceOf } from './advice.ts'
 import { attackCaptionOf, attackWordsOf } from './attack-words.ts'
@@ -82,13 +83,13 @@ const stageOf = (state: ExperimentState): PageStage => {
     hasStoryElsewhere: !pictures.includes('logs'),
     drawControls: (columns, isPacked, theme) => [
       ...drawControls(controls, columns, isPacked, theme, peopleHintsOf(state)),
-      [...pointer(isOnTime, theme), ...drawTimeBar(run, statusOf(state, theme), columns, theme)],
+      [...cursorMargin(isOnTime, theme), ...drawTimeBar(run, statusOf(state, theme), columns, theme)],
     ],
   }
 }
 
 const paragraph = (text: string | null, style: Style, columns: number): LineBlock =>
-  text === null ? [] : wrapToWidth(words(text, style), columns)
+  text === null ? [] : wrapToWidth(textLine(text, style), columns)
 
 const notesOf = (state: ExperimentState, columns: number, theme: Theme): LineBlock => {
   const own = ownPicturesOf(state)

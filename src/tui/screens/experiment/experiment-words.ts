@@ -8,14 +8,15 @@ import { type Line, line } from '../../terminal/line.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Style, Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
-import type { LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { type LineBlock, padded } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { conditionMark } from '../lesson/checklist.ts'
 import { FAULT_KEYS } from '../lesson/fault-keys.ts'
-import { padded } from '../lesson/page-stage.ts'
 import { openGoalOf } from '../lesson/tasks/goal.ts'
 import { goalLines } from '../lesson/tasks/goal-lines.ts'
-import { digitLabel, digitsOf, entriesInView, pointer, words } from '../what-if/list-lines.ts'
+import { digitLabel, digitsOf, entriesInView } from '../what-if/list-lines.ts'
 import { hasWon } from './act.ts'
 import type { ExperimentRun, ExperimentState, FaultList } from './experiment-state.ts'
 import { rowsOf } from './fault-list.ts'
@@ -25,7 +26,7 @@ const MOMENT_COLUMNS = 76
 
 export const momentLineOf = ({ scene, run }: ExperimentRun, { run: { session }, offers, cursor }: FaultList): Line => {
   const isNow = session.nowUs === run.session.nowUs && offers[cursor]?.sentUs === undefined
-  return words(`${isNow ? 'now, ' : ''}${describeMoment(scene.baseline, session)}`, 'highlight')
+  return textLine(`${isNow ? 'now, ' : ''}${describeMoment(scene.baseline, session)}`, 'highlight')
 }
 
 export const describeRewind = ({ run }: ExperimentRun, list: FaultList): string | null => {
@@ -51,8 +52,8 @@ export const listLines = (
   if (offers.length === 0) return [...head, ...wrapToWidth(line(FAULT_KEYS[letter].ifEmpty), columns)]
   const entries = digitsOf(offers, cursor).map((digit, index) =>
     wrapAfterPrefix(
-      [...pointer(index === cursor, theme), ...digitLabel(digit)],
-      words(offers[index]!.row, index === cursor ? 'strong' : 'plain'),
+      [...cursorMargin(index === cursor, theme), ...digitLabel(digit)],
+      textLine(offers[index]!.row, index === cursor ? 'strong' : 'plain'),
       columns,
     ),
   )
@@ -91,7 +92,7 @@ const STYLES: { readonly [Kind in AccountLine['kind']]: Style } = {
 // Every frame lays out the whole account, so the wrapped rows of each heading and line are cached.
 const headingWrapperOf = memoizeWeakly((_: TimedAct) =>
   memoizeLast((heading: string, columns: number, { glyph, screenReader }: Theme) =>
-    wrapAfterPrefix(line(screenReader ? 'You: ' : `${glyph.now} `, 'accent'), words(heading, 'strong'), columns),
+    wrapAfterPrefix(line(screenReader ? 'You: ' : `${glyph.now} `, 'accent'), textLine(heading, 'strong'), columns),
   ),
 )
 
@@ -99,7 +100,7 @@ const lineWrapperOf = memoizeWeakly(({ kind, text }: AccountLine) =>
   memoizeLast((columns: number, { glyph, screenReader }: Theme) => {
     const mark = { event: glyph.dot, finding: glyph.note, 'good news': glyph.note, remark: ' ' }[kind]
     const prefix = line(screenReader ? '' : `${mark} `, kind === 'event' ? 'dim' : STYLES[kind])
-    return wrapAfterPrefix(prefix, words(text, STYLES[kind]), columns)
+    return wrapAfterPrefix(prefix, textLine(text, STYLES[kind]), columns)
   }),
 )
 
@@ -120,7 +121,7 @@ export const goalLinesOf = (
       ? wrapToWidth(line('The goal is not judged here. Esc leads back to it.', 'dim'), columns)
       : []
   if (hasWon(goal, run.session))
-    return wrapAfterPrefix(conditionMark(true, theme), words(goal.description, 'strong'), columns)
+    return wrapAfterPrefix(conditionMark(true, theme), textLine(goal.description, 'strong'), columns)
   const shown = { ...page, run: { ...run, direction: page.run.direction } }
   return goalLines(goal, false, shown, { columns, isTight: true }, theme)
 }

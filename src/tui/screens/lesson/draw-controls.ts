@@ -12,16 +12,15 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { wrapAfterPrefix } from '../../terminal/wrap-text.ts'
-import type { KeyHint } from '../../widgets/screen/keys.tsx'
-import { hintLine } from '../../widgets/screen/keys.tsx'
+import { packRows } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { hintLine, type KeyHint } from '../../widgets/screen/keys.tsx'
 import { faultsAmongMoves, keysInPicture } from './fault-keys.ts'
 import type { LessonState } from './lesson-state.ts'
 import { peopleAmongMoves } from './page-scene.ts'
 import { pageStatusOf } from './page-status.ts'
 import { hasTimeBar } from './run-status.ts'
 import { unplayedPredictionOf } from './tasks/kinds.ts'
-
-const cursor = (isChosen: boolean, { glyph }: Theme): Line => line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
 
 const valuesOf = ({ name, values }: Knob, settings: KnobSettings): Line =>
   values.map(value => {
@@ -82,16 +81,6 @@ const isArmed = ({ commandLog }: LabSession, letter: string): boolean =>
     return isUnspent && commandLog.some(({ parentId, state }) => parentId === id && state === 'waiting')
   })
 
-export const packRows = (items: readonly Line[], columns: number): readonly Line[] => {
-  const rows: Line[] = []
-  for (const item of items) {
-    const joined = [...(rows.at(-1) ?? []), ...line('  '), ...item]
-    if (rows.length > 0 && lineWidth(joined) <= columns) rows[rows.length - 1] = joined
-    else rows.push(item)
-  }
-  return rows
-}
-
 export const shownSettingsOf = ({ run: { session }, pendingSwitch }: LessonState): KnobSettings => {
   if (pendingSwitch === undefined) return session.settings
   const { knob, delta } = pendingSwitch
@@ -133,11 +122,11 @@ export const drawControls = (
   const indent = moves.length > 0 ? '  ' : ''
   return [
     ...controls.switches.map((knob, index) => [
-      ...cursor(index === chosenRow, theme),
+      ...cursorMargin(index === chosenRow, theme),
       ...knobRow(knob, indent, settings, labelColumns, width, theme),
     ]),
     ...[...(isPacked ? packRows(moves, width) : moves), ...packRows(faults, width)].map(row => [
-      ...cursor(false, theme),
+      ...cursorMargin(false, theme),
       ...row,
     ]),
   ]
@@ -149,7 +138,7 @@ export const drawTimeRow = (state: LessonState, run: StageRun, columns: number, 
   const { length } = state.controls.switches
   const status = pageStatusOf(state)
   const bar = hasTimeBar(state) ? drawTimeBar(run, status, columns, theme) : line(status, 'strong')
-  return theme.screenReader ? bar : [...cursor(length > 0 && state.chosenRow === length, theme), ...bar]
+  return theme.screenReader ? bar : [...cursorMargin(length > 0 && state.chosenRow === length, theme), ...bar]
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type Line, line, plainText, truncateLine } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
+import { packRows } from '../../widgets/prose/line-blocks.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
-import { packRows } from './draw-controls.ts'
 import type { LessonState } from './lesson-state.ts'
 import { kindOf } from './tasks/kinds.ts'
 

@@ -8,15 +8,13 @@ import { standingOf } from '../../../engine/player/verdict.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { withNoBreakSpaces } from '../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import { conditionMark } from './checklist.ts'
 import { gameOf, type LessonState } from './lesson-state.ts'
 import { shownVerdictOf } from './page-state.ts'
 import { stopSentence } from './page-stop.ts'
 import { kindOf } from './tasks/kinds.ts'
 import { tipOf } from './tips.ts'
-
-const textLine = (text: string): Line => line(withNoBreakSpaces(sanitizeLine(text)))
 
 const linedUpMoves = ({ run: { session, playback } }: LessonState): Line | null =>
   playback.kind !== 'lined-up'

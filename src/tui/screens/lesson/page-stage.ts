@@ -10,10 +10,9 @@ import { createStagePanels, type PanelWithSection, type StageContext } from '../
 import { MIN_STORY_ROWS, storyPanel } from '../../stage/story-panel.ts'
 import { countStoryRows, storyRows } from '../../stage/story-rows.ts'
 import { blankLine, type Line } from '../../terminal/line.ts'
-import { createTheme, type Theme } from '../../terminal/theme.ts'
-import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
-import type { Layout } from '../../widgets/screen/layout.ts'
-import { isPanel, pictureColumnsOf, withSideColumn } from '../../widgets/screen/layout.ts'
+import { PLAIN_THEME, type Theme } from '../../terminal/theme.ts'
+import { countUsedRows, padded } from '../../widgets/prose/line-blocks.ts'
+import { isPanel, type Layout, pictureColumnsOf, withSideColumn } from '../../widgets/screen/layout.ts'
 import { stageInView } from '../../widgets/screen/pager.ts'
 import { troublePanelsOf } from '../what-if/what-if-picture.ts'
 import { drawTries, type TriesTable } from './tries.ts'
@@ -87,8 +86,6 @@ const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): readonly P
     ? [...panels.filter(({ section }) => section !== 'story'), ...troublePanelsOf(stage.showList, run.session)]
     : panels
 }
-
-const PLAIN_THEME = createTheme({ colour: false, unicode: true })
 
 const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange> => {
   const ranges = panels.map(panel => ({ ...resolvedHeightRange(panel, width), isOptional: panel.isOptional }))
@@ -213,9 +210,6 @@ export const planStage = (stage: PageStage, layout: Layout): StagePlan => {
 
 export const rowsAboveStory = ({ pictureRows, controlRows, triesRows, gap }: StagePlan): number =>
   pictureRows + sum([controlRows, triesRows].map(rows => rows && rows + gap))
-
-export const padded = (lines: readonly Line[], rows: number): readonly Line[] =>
-  Array.from({ length: rows }, (_, row) => lines[row] ?? blankLine)
 
 const drawPictures = memoizeLast(drawPanelStack)
 

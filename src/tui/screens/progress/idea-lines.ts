@@ -10,7 +10,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
-import type { LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { type LineBlock, padded } from '../../widgets/prose/line-blocks.ts'
 import { centredWindowOfList, describeHiddenEntries } from '../../widgets/prose/list-window.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
@@ -77,10 +77,8 @@ const drawRule = ({ name, lesson }: KnownIdea, hidden: string, columns: number, 
   return truncateLine([...title, ...line(rule, 'dim'), ...right], columns, theme)
 }
 
-const inRows = (text: Line, size: Size, { theme }: ScreenContext): LineBlock => {
-  const rows = truncateRows(wrapToWidth(text, size.columns), size, theme)
-  return Array.from({ length: size.rows }, (_, y) => rows[y] ?? [])
-}
+const inRows = (text: Line, size: Size, { theme }: ScreenContext): LineBlock =>
+  padded(truncateRows(wrapToWidth(text, size.columns), size, theme), size.rows)
 
 const describeIdeas = (lit: KnownIdea, context: ScreenContext): LineBlock => {
   const { course, progress, theme } = context

@@ -5,7 +5,7 @@ import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
-import { withNoBreakSpaces } from '../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import { drawFix } from '../question/fix-lines.ts'
 import { describeMistakeSince, type MistakePart, partsOfMistake } from './wording.ts'
 
@@ -14,7 +14,7 @@ const wrapCode = (row: string, columns: number): LineBlock =>
 
 const drawPart = ({ kind, label, text }: MistakePart, width: number, theme: Theme): LineBlock => {
   const columns = wrapWidthOf(width, theme)
-  const body = line(withNoBreakSpaces(sanitizeLine(text)))
+  const body = textLine(text)
   switch (kind) {
     case 'code':
       return text.split('\n').flatMap(row => wrapCode(sanitizeLine(row), columns))

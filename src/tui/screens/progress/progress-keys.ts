@@ -9,7 +9,7 @@ import { MAX_PROSE_COLUMNS } from '../../terminal/wrap-text.ts'
 import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-import type { OpenLessonEffect } from '../../widgets/screen/effect.ts'
+import { effectToExplain, type OpenLessonEffect } from '../../widgets/screen/effect.ts'
 import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
 import { type ScrollWindow, scrollWindowOf } from '../../widgets/screen/scroll.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
@@ -99,12 +99,7 @@ const onMistakeKey = (
   }
   const page = openMistakeOf(state, context)?.mistake?.page
   if (page === null) return { state, notice: 'No page of this course explains it.' }
-  return {
-    state,
-    effects: page
-      ? [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true, explanation: page }]
-      : [],
-  }
+  return { state, effects: page ? [effectToExplain(page)] : [] }
 }
 
 const onIdeaKey = (

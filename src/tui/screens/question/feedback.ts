@@ -3,10 +3,10 @@ import { type Line, line, lineWidth, type TextSpan } from '../../terminal/line.t
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { wrapAfterPrefix } from '../../terminal/wrap-text.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
 import { hasNumericOption } from '../../widgets/prose/numbered-options.ts'
-import { withNoBreakSpaces } from '../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import { clearQuestionEndings } from '../../widgets/prose/question-endings.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
@@ -64,7 +64,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizStat
 /** Generated questions never come back in the review. */
 const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
-    ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.'), columns)
+    ? wrapToWidth(line('You were sure, so this comes back early in your review.'), columns)
     : []
 
 const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme, hasDigits = true): readonly LineBlock[] =>
@@ -85,10 +85,10 @@ export const verdictOf = ({ feedback }: QuizState, { glyph }: Theme): TextSpan =
 
 const stemOf = (quiz: QuizState): Line => line(sanitizeLine(currentQuizQuestion(quiz).stem))
 
-const drawStem = (quiz: QuizState, columns: number): LineBlock => wrapAfterPrefix([], stemOf(quiz), columns)
+const drawStem = (quiz: QuizState, columns: number): LineBlock => wrapToWidth(stemOf(quiz), columns)
 
 const textOf = ({ say, chosen, right }: GradedOption): Line =>
-  line(withNoBreakSpaces(sanitizeLine(say)), chosen ? 'strong' : right ? 'plain' : 'dim')
+  textLine(say, chosen ? 'strong' : right ? 'plain' : 'dim')
 
 /** An answered list in the rows and columns that it had while it was open. */
 const optionsInPlace = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
@@ -141,7 +141,7 @@ export const drawAnsweredQuestion = (
   const explained = (options: readonly GradedOption[]): readonly LineBlock[] =>
     parts === 'explanations' ? allOptions : options.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
   const reviewNotice = parts === 'options' ? [] : drawReviewNotice(quiz, columns)
-  const endings = clearQuestionEndings(stemOf(quiz)).map(text => wrapAfterPrefix([], text, columns))
+  const endings = clearQuestionEndings(stemOf(quiz)).map(text => wrapToWidth(text, columns))
   const layouts = [
     joinWithBlankRows([question, ...allOptions, reviewNotice]),
     joinWithBlankRows([question, allOptions.flat(), reviewNotice]),

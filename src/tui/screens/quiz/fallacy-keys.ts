@@ -3,6 +3,7 @@ import { whereAnswerIsExplained } from '../../../course/quiz/scores.ts'
 import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
 import type { NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { effectToExplain } from '../../widgets/screen/effect.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { QUIZ_RETRY_KEY } from '../question/question-keys.ts'
 import { openingOptionsOf, roundsOnOffer } from './opening.ts'
@@ -86,11 +87,7 @@ const onAnswerKey = (state: TopicQuizState, index: number, key: PressedKey, cont
   if (id === 'left' || id === 'right') return showAnswer(state, index + (id === 'left' ? -1 : 1), context)
   const { questionRef } = answersByRow(state, context.course)[index]!.result
   const page = action === 'next' && whereAnswerIsExplained(context.course, questionRef)
-  if (page)
-    return {
-      state,
-      effects: [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true, explanation: page }],
-    }
+  if (page) return { state, effects: [effectToExplain(page)] }
   return action === 'next' || action === 'leave' || action === 'previous'
     ? { state: { ...state, fallacyView: SCORECARD } }
     : { state, notice: describeIdleKey(key, 'Press esc for the scorecard.') }

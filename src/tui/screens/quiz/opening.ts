@@ -11,6 +11,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { digitsUpTo, type NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { drawFallacyTable, headingCells, quoteFallacy } from './fallacy-table.ts'
@@ -63,7 +64,7 @@ const drawRound = (round: TopicQuizState, digit: number, isLit: boolean, context
     ? ['Code review', round.topic.about]
     : ['Cases', describeCases(round)]
   const prefix: Line = [
-    ...line(isLit ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+    ...cursorMargin(isLit, theme),
     ...line(`${digit} `, 'key'),
     ...line(theme.screenReader ? `${name}: ` : name.padEnd(NAME_COLUMNS), isLit ? 'strong' : 'plain'),
   ]

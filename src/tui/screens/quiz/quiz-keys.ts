@@ -4,6 +4,7 @@ import { pickReviewQuestions } from '../../../course/review/due.ts'
 import { jumpToStop, tickStageRun } from '../../../engine/player/playback.ts'
 import { isDigitKey, type PressedKey } from '../../widgets/keymap.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { effectToExplain } from '../../widgets/screen/effect.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { isKeyBoundInAnswerInput } from '../question/answer-input.ts'
 import { describeIdleKeyInQuestion, onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../question/question-keys.ts'
@@ -70,7 +71,7 @@ const onResultKey = (
     }
   return {
     state: { ...state, lookedUp: Number(id) },
-    effects: [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true, explanation: page }],
+    effects: [effectToExplain(page)],
   }
 }
 

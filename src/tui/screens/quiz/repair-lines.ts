@@ -3,7 +3,7 @@ import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { wrapAfterPrefix } from '../../terminal/wrap-text.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
 
 const headingOf = ({ chosen, right }: OptionFeedback, hasEnded: boolean): string => {
@@ -30,8 +30,8 @@ export const repairLines = (
     line(headingOf(repair, hasEnded), style),
     ...wrapAfterPrefix(line(`${mark} `, style), line(sanitizeLine(repair.say), 'strong'), columns),
   ]
-  const reason = wrapAfterPrefix([], line(sanitizeLine(repair.why)), columns)
-  const question = wrapAfterPrefix([], line(sanitizeLine(stem)), columns)
+  const reason = wrapToWidth(line(sanitizeLine(repair.why)), columns)
+  const question = wrapToWidth(line(sanitizeLine(stem)), columns)
   const blocks = [question, choice, hasEnded ? reason : []]
   const hasRoomForGaps = theme.screenReader || joinWithBlankRows([question, choice, reason]).length <= rows
   if (!hasRoomForGaps && [question, choice, reason].flat().length > rows) return joinWithBlankRows(blocks.slice(1))

@@ -11,7 +11,7 @@ import { lookup } from '../../../engine/kernel/lookup.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
-import { wrapAfterPrefix } from '../../terminal/wrap-text.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import {
   headingWithBlocksThatFit,
   joinWithBlankRows,
@@ -60,7 +60,7 @@ const flawlessLessonsOf = (answers: readonly ScorableAnswer[], { course, progres
 /** The lessons get no tick, which would seem to endorse a fallacy's title. */
 const drawLessonList = (heading: string, lessons: readonly LessonOrTrackScore[], columns: number): LineBlock => {
   const titles = lessons.map(({ title }) => `"${sanitizeLine(title)}"`).join(', ')
-  return lessons.length === 0 ? [] : wrapAfterPrefix([], [...line(`${heading}: `, 'strong'), ...line(titles)], columns)
+  return lessons.length === 0 ? [] : wrapToWidth([...line(`${heading}: `, 'strong'), ...line(titles)], columns)
 }
 
 export const drawLessonsToSkip = (
@@ -87,9 +87,7 @@ const drawFlawlessLessons = (
         flawless.filter(score => !isSafeToSkip(score)),
         columns,
       ),
-      candidates.length > 0 && flawless.length > 0 && !flawless.some(isSafeToSkip)
-        ? wrapAfterPrefix([], caveat, columns)
-        : [],
+      candidates.length > 0 && flawless.length > 0 && !flawless.some(isSafeToSkip) ? wrapToWidth(caveat, columns) : [],
     ],
     rows,
   ).flat()

@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import { wrapText, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { describeHiddenEntries } from '../../widgets/prose/list-window.ts'
 import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
 import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
@@ -39,7 +40,7 @@ const DESCRIPTION_ROWS = 4
 const drawEntries = ({ list, highlighted }: RouteListView, { columns, rows }: Size, context: ScreenContext) => {
   const { theme } = context
   const draw = (entry: RouteEntry): Line => [
-    ...line(entry === highlighted ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+    ...cursorMargin(entry === highlighted, theme),
     ...drawRouteEntry(entry, columns - 2, theme, { isLit: entry === highlighted }),
   ]
   const lines = drawInChapters(list.entries, draw)

@@ -11,6 +11,7 @@ import { joinColumns, type Line, line, lineWidth } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { packRows } from '../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { routeListOf } from './route-list.ts'
 
@@ -74,16 +75,6 @@ const achievementsOn = (route: Route, context: ScreenContext): readonly Line[] =
   ].filter(part => part.length > 0)
 }
 
-const packIntoRows = (parts: readonly Line[], columns: number): readonly Line[] => {
-  const rows: Line[] = []
-  for (const part of parts) {
-    const last = rows.at(-1)
-    if (last === undefined || lineWidth(last) + GAP_COLUMNS + lineWidth(part) > columns) rows.push(part)
-    else rows[rows.length - 1] = [...last, ...line(' '.repeat(GAP_COLUMNS)), ...part]
-  }
-  return rows
-}
-
 const fallacyLines = (track: Track, { progress, theme }: ScreenContext, columns: number): readonly Line[] => {
   const fallacies = fallaciesOf(track)
   const met = fallacies.filter(({ id }) => lessonProgress(progress, id).pagesRead.length > 0)
@@ -112,7 +103,7 @@ export const routeSummaryBlocks = (
   { columns, rows }: Size,
 ): readonly (readonly Line[])[] => {
   const track = findFallacyTrack(route, context.course)
-  const achievements = packIntoRows(achievementsOn(route, context), context.theme.screenReader ? 0 : columns)
+  const achievements = packRows(achievementsOn(route, context), context.theme.screenReader ? 0 : columns, GAP_COLUMNS)
   const fallacies = track === undefined ? [] : [fallacyLines(track, context, columns)]
   const recap =
     route.recap && hasFinishedRoute(route, context.progress)

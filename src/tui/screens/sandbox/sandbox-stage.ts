@@ -13,7 +13,8 @@ import { line, truncateLine } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix } from '../../terminal/wrap-text.ts'
-import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
+import { countUsedRows, packRows } from '../../widgets/prose/line-blocks.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { hintLine, type KeyHint } from '../../widgets/screen/keys.tsx'
 import { layoutOf } from '../../widgets/screen/layout.ts'
@@ -21,9 +22,7 @@ import { stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
 import { type ExperimentView, layOutExperiment } from '../experiment/experiment-layout.ts'
 import { statusOfRun } from '../experiment/experiment-status.ts'
 import { phaseOf } from '../experiment/playing.ts'
-import { packRows } from '../lesson/draw-controls.ts'
 import type { PageStage } from '../lesson/page-stage.ts'
-import { words } from '../what-if/list-lines.ts'
 import { labItemsOf } from './menus.ts'
 import { type SandboxState, selectableItemsByLetter, taskOf } from './sandbox-state.ts'
 import { sandboxWordsOf } from './sandbox-words.ts'
@@ -109,7 +108,7 @@ const stageOf = (state: SandboxState): PageStage => {
       const keys = hints.map(hint => truncateLine([...hintLine(hint), ...line(' ')], columns - 2, theme))
       const rows = theme.screenReader && !isPacked ? keys : packRows(keys, columns - 2)
       return [
-        ...(broken ? wrapAfterPrefix(line('broken: ', 'dim'), words(broken, 'bad'), columns - 2) : []),
+        ...(broken ? wrapAfterPrefix(line('broken: ', 'dim'), textLine(broken, 'bad'), columns - 2) : []),
         ...rows,
         drawTimeBar(run, sandboxStatusOf(state, theme), columns, theme),
       ].map(row => [...line('  '), ...row])

@@ -13,10 +13,11 @@ import type { EarlyStop } from '../../../engine/player/experiment/rest.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
-import { createTheme, type Theme } from '../../terminal/theme.ts'
+import { PLAIN_THEME, type Theme } from '../../terminal/theme.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
 import { listLines } from '../../widgets/prose/list.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../widgets/screen/layout.ts'
 import { describeLimit } from '../experiment/act.ts'
 import { describeUnnoticed } from '../experiment/advice.ts'
@@ -25,7 +26,6 @@ import type { ExperimentWords } from '../experiment/experiment-layout.ts'
 import { blocksOf, listLines as faultListLines, sectionsOf } from '../experiment/experiment-words.ts'
 import { isUnderWay, phaseOf } from '../experiment/playing.ts'
 import { checklistLine, conditionMark, stepLines } from '../lesson/checklist.ts'
-import { words } from '../what-if/list-lines.ts'
 import { menuItemsOf } from './menus.ts'
 import { type SandboxState, taskOf } from './sandbox-state.ts'
 import { describeSweep } from './sweep.ts'
@@ -120,17 +120,17 @@ const messagesOf = (state: SandboxState, theme: Theme): readonly Line[] => {
   const goal = taskOf(state)
   const { kind, text } = goal ? taskVerdictOf(state) : { kind: 'open', text: '' }
   const isQuiet = isUnderWay(state) || list !== null
-  if (kind === 'solved') return text === '' || isQuiet ? [] : [words(text, 'ok')]
+  if (kind === 'solved') return text === '' || isQuiet ? [] : [textLine(text, 'ok')]
   const said = isQuiet ? null : demo && plan.acts.length === 0 ? demo.hint : text || adviceOf(state)
   const tip = goal && taskTipOf(state, goal)
   return [
-    ...(said ? [[...(kind === 'lost' ? conditionMark(false, theme) : []), ...words(said, 'accent')]] : []),
-    ...(tip ? [[...line('Tip: ', 'strong'), ...words(tip)]] : []),
+    ...(said ? [[...(kind === 'lost' ? conditionMark(false, theme) : []), ...textLine(said, 'accent')]] : []),
+    ...(tip ? [[...line('Tip: ', 'strong'), ...textLine(tip)]] : []),
   ]
 }
 
 const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Theme): LineBlock => [
-  ...wrapToWidth(words(goal.description), columns),
+  ...wrapToWidth(textLine(goal.description), columns),
   ...goalPartStates(goal, session).flatMap(({ holds, progressText }, index) =>
     stepLines(
       conditionMark(holds || undefined, theme),
@@ -145,8 +145,12 @@ const headOf = (state: SandboxState, columns: number, theme: Theme): Pick<GoalWo
   const { session } = state.run
   const goal = taskOf(state)
   if (goal === undefined) {
-    const about = demo && plan.acts.length === 0 ? wrapToWidth(words(demo.about), columns) : []
-    return { heading: wrapToWidth(words(demo?.title ?? 'Your experiment', 'title'), columns), steps: about, runIn: [] }
+    const about = demo && plan.acts.length === 0 ? wrapToWidth(textLine(demo.about), columns) : []
+    return {
+      heading: wrapToWidth(textLine(demo?.title ?? 'Your experiment', 'title'), columns),
+      steps: about,
+      runIn: [],
+    }
   }
   const { goals, index, doneIds } = tasks
   const isReached = isGoalReached(goal, session)
@@ -167,7 +171,7 @@ const headOf = (state: SandboxState, columns: number, theme: Theme): Pick<GoalWo
 /** Whether a verdict fits at 80x24, with the task and some of the story. */
 export const hasRoomInTask = (state: SandboxState, verdict: string): boolean => {
   const { proseColumns: columns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
-  const { heading, steps } = headOf(state, columns, createTheme({ colour: false, unicode: true }))
+  const { heading, steps } = headOf(state, columns, PLAIN_THEME)
   return [heading, steps, wrapToWidth(verdict, columns)].flat().length + MIN_ATTACK_STORY_ROWS <= rows
 }
 
@@ -200,7 +204,7 @@ export const sandboxWordsOf = (
   const isOpening = arranged.head.length === 0 && list === null && aside !== ''
   return {
     ...arranged,
-    ...(isOpening && { lines: joinWithBlankRows([arranged.lines, wrapToWidth(words(aside, 'dim'), columns)]) }),
+    ...(isOpening && { lines: joinWithBlankRows([arranged.lines, wrapToWidth(textLine(aside, 'dim'), columns)]) }),
     blocks: [...sections.at(-1)!, ...parts.messages.slice(-1)],
   }
 }

@@ -5,8 +5,10 @@ import { joinColumns, type Line, line, lineWidth } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { indentLines, wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import type { LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import { numberFieldLines } from '../question/question-lines.ts'
-import { pointer, widthOfAll, words } from './list-lines.ts'
+import { widthOfAll } from './list-lines.ts'
 import { type AnswerPlace, stopsOf } from './place.ts'
 import { typingTargetOf } from './typed-value.ts'
 import { nextQuestionOf } from './what-if-keys.ts'
@@ -16,12 +18,12 @@ import type { OpenWhatIf } from './what-if-state.ts'
 export const dotsOf = ({ unicode }: Theme): string => (unicode ? '…' : '...')
 
 const resultSentence = ({ label, before, now, differs }: ComparedResult, columns: number, theme: Theme): LineBlock => {
-  const name = words(label.endsWith('?') ? `${label} ` : `${label}: `)
-  const old = words(theme.screenReader ? `${before} before, ` : `${before} `, 'dim')
-  const fresh = [...line(theme.screenReader ? 'now ' : '→\u00a0', 'dim'), ...words(now, 'highlight')]
+  const name = textLine(label.endsWith('?') ? `${label} ` : `${label}: `)
+  const old = textLine(theme.screenReader ? `${before} before, ` : `${before} `, 'dim')
+  const fresh = [...line(theme.screenReader ? 'now ' : '→\u00a0', 'dim'), ...textLine(now, 'highlight')]
   const values = differs
     ? [...old, ...fresh]
-    : [...words(now), ...line(`, ${now === before ? '' : 'about '}as\u00a0before`, 'dim')]
+    : [...textLine(now), ...line(`, ${now === before ? '' : 'about '}as\u00a0before`, 'dim')]
   const together = wrapAfterPrefix([], [...name, ...values], columns, 2)
   const apart = [...wrapToWidth(name, columns), ...indentLines(wrapToWidth(values, columns - 2), 2)]
   return together.length < apart.length ? together : apart
@@ -30,9 +32,9 @@ const resultSentence = ({ label, before, now, differs }: ComparedResult, columns
 /** A table if it fits, or else a sentence for each. */
 export const resultLines = (results: readonly ComparedResult[], columns: number, theme: Theme): LineBlock => {
   const table = [
-    [[], ...results.map(({ label }) => words(label))],
-    [line('before', 'dim'), ...results.map(({ before }) => words(before))],
-    [line('now', 'dim'), ...results.map(({ now, differs }) => words(now, differs ? 'highlight' : 'plain'))],
+    [[], ...results.map(({ label }) => textLine(label))],
+    [line('before', 'dim'), ...results.map(({ before }) => textLine(before))],
+    [line('now', 'dim'), ...results.map(({ now, differs }) => textLine(now, differs ? 'highlight' : 'plain'))],
   ].map(lines => ({ lines, width: widthOfAll(lines) }))
   const gap = Math.min(3, Math.floor(table.reduce((left, { width }) => left - width, columns) / 2))
   return gap >= 2 && results.length > 0 && !theme.screenReader
@@ -42,10 +44,10 @@ export const resultLines = (results: readonly ComparedResult[], columns: number,
 
 export const reasonLines = ({ answer }: OpenWhatIf, columns: number): LineBlock => {
   const { refusal, why, newFinding, after } = answer
-  if (refusal !== null) return wrapToWidth(words(`${capitalise(refusal)}.`, 'bad'), columns)
+  if (refusal !== null) return wrapToWidth(textLine(`${capitalise(refusal)}.`, 'bad'), columns)
   if (after.change.length === 0) return wrapToWidth(line('That is how the story already goes.', 'dim'), columns)
   const text = why ?? newFinding
-  return text === null ? [] : wrapToWidth(words(text), columns)
+  return text === null ? [] : wrapToWidth(textLine(text), columns)
 }
 
 const MAX_ALIGNED_NAME = 8
@@ -69,14 +71,14 @@ const rowLines = (
   const { original = text } = parameter ?? {}
   const value = [
     ...(isChosen && !theme.screenReader
-      ? [...line('‹\u00a0', 'selected'), ...words(text, 'selected'), ...line('\u00a0›', 'selected')]
-      : words(text)),
-    ...(original === text ? [] : [...line(' (was\u00a0', 'dim'), ...words(`${original})`, 'dim')]),
+      ? [...line('‹\u00a0', 'selected'), ...textLine(text, 'selected'), ...line('\u00a0›', 'selected')]
+      : textLine(text)),
+    ...(original === text ? [] : [...line(' (was\u00a0', 'dim'), ...textLine(`${original})`, 'dim')]),
   ]
   return row.name.length <= MAX_ALIGNED_NAME || lineWidth([...prefix, ...value]) <= columns
     ? wrapAfterPrefix(prefix, value, columns)
     : [
-        ...wrapAfterPrefix(pointer(isChosen, theme), words(row.name), columns),
+        ...wrapAfterPrefix(cursorMargin(isChosen, theme), textLine(row.name), columns),
         ...wrapAfterPrefix(line('    '), value, columns),
       ]
 }
@@ -94,12 +96,12 @@ export const stopEntries = (
   const nameColumns = Math.max(0, ...lengths.filter(length => length <= MAX_ALIGNED_NAME))
   return stops.map((stop, index) => {
     const isChosen = index === place.cursor
-    const mark = pointer(isChosen, theme)
+    const mark = cursorMargin(isChosen, theme)
     if (typeof stop === 'string') {
       const label = stop === 'next' ? nextLabelOf(state) : `and also${dotsOf(theme)}`
       return [[...mark, ...line(label, isChosen ? 'strong' : 'plain')]]
     }
     const gap = line(' '.repeat(2 + Math.max(0, nameColumns - stop.name.length)))
-    return rowLines(state, stop, [...mark, ...words(stop.name), ...gap], isChosen, columns, theme)
+    return rowLines(state, stop, [...mark, ...textLine(stop.name), ...gap], isChosen, columns, theme)
   })
 }

@@ -1,19 +1,13 @@
 import { formatUnchanged } from '../../../engine/lab/what-if/results.ts'
 import type { ListedResult } from '../../../engine/player/what-if-runs.ts'
 import { fitToWidth, type Line, line, lineWidth } from '../../terminal/line.ts'
-import { sanitizeLine } from '../../terminal/sanitize.ts'
-import type { Style, Theme } from '../../terminal/theme.ts'
+import type { Theme } from '../../terminal/theme.ts'
 import { indentLines, wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import type { LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { describeHiddenEntries, windowOfList } from '../../widgets/prose/list-window.ts'
-import { withUnitsKept } from '../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import type { ListPlace } from './place.ts'
-
-export const pointer = (isChosen: boolean, { glyph }: Theme): Line =>
-  line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
-
-/** For text that may come from a lab's file. */
-export const words = (text: string, style?: Style): Line => withUnitsKept(line(sanitizeLine(text), style))
 
 export const widthOfAll = (lines: readonly Line[]): number => Math.max(0, ...lines.map(lineWidth))
 
@@ -56,8 +50,8 @@ const resultLine = (results: ListedResult | undefined, heading: string, isBrief:
   if (typeof results !== 'object') return line(results ?? '...', 'dim')
   const headed = results.find(({ label }) => label === heading)
   const result = [headed, ...results].find(one => one?.differs) ?? headed
-  if (!result?.differs) return words(isBrief || !result ? 'as before' : formatUnchanged(result), 'dim')
-  return words(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
+  if (!result?.differs) return textLine(isBrief || !result ? 'as before' : formatUnchanged(result), 'dim')
+  return textLine(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
 }
 
 const GAP_COLUMNS = 2
@@ -73,11 +67,11 @@ export const choiceEntries = (
   const { choices, cursor } = place
   const heading = headingOf(results)
   const digits = digitsOfList(place).map(digitLabel)
-  const prefixOf = (index: number): Line => [...pointer(index === cursor, theme), ...(digits[index] ?? [])]
-  const labels = choices.map(({ label }, index) => words(label, index === cursor ? 'strong' : 'plain'))
+  const prefixOf = (index: number): Line => [...cursorMargin(index === cursor, theme), ...(digits[index] ?? [])]
+  const labels = choices.map(({ label }, index) => textLine(label, index === cursor ? 'strong' : 'plain'))
   const named = labels.map((label, index) => [...prefixOf(index), ...label])
   const textsOf = (isBrief: boolean): readonly Line[] => results.map(result => resultLine(result, heading, isBrief))
-  const title = [words(heading, 'dim')]
+  const title = [textLine(heading, 'dim')]
   if (theme.screenReader) {
     // Each result that came in would have the list read out again.
     const texts = results.includes(undefined) ? [] : textsOf(false)

@@ -16,9 +16,10 @@ import { countStoryRows, drawPanelHeading, type StoryView, storyRows } from '../
 import { describePlayback, drawTimeBar } from '../../stage/time-bar.ts'
 import { blankLine, type Line, line, plainText } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
+import { countUsedRows, padded } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
 import { type Layout, pictureColumnsOf, withSideColumn } from '../../widgets/screen/layout.ts'
 import { stageInView } from '../../widgets/screen/pager.ts'
-import { pointer } from './list-lines.ts'
 import { chosenStopOf } from './place.ts'
 import { digestOf } from './story-digest.ts'
 import { troublePanelsOf, whatIfShowListOf } from './what-if-picture.ts'
@@ -103,8 +104,7 @@ const drawPicture = (
     Math.min(hasPath ? min : ideal, rows - 1 - storyRowCount),
     Math.min(max, layout.sideColumns > 0 ? rows : rows - 3 - ROOMY_STORY_ROWS),
   )
-  const drawn = drawPanelStack(panels, columns, height, theme)
-  const whole = Array.from({ length: height }, (_, row) => drawn[row] ?? blankLine)
+  const whole = padded(drawPanelStack(panels, columns, height, theme), height)
   return hasPath && run === end && rows - 1 - height < MIN_STORY_ROWS ? withoutBareLifelines(whole, theme) : whole
 }
 
@@ -120,7 +120,7 @@ const timeBarOf = ({ run, answer, place, nextAnswer }: OpenWhatIf, columns: numb
   const isChosen = chosenStopOf(place) === 'time'
   if (run === answer.run && !isChosen)
     return nextAnswer && !theme.screenReader ? line('simulating...', 'dim') : blankLine
-  return [...pointer(isChosen, theme), ...drawTimeBar(run, describePlayback(run) ?? '', columns, theme)]
+  return [...cursorMargin(isChosen, theme), ...drawTimeBar(run, describePlayback(run) ?? '', columns, theme)]
 }
 
 interface WhatIfStage {
@@ -132,7 +132,7 @@ export const layOutWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Them
   const { run, answer, origin, view } = state
   const { rows, sideColumns, stageColumns } = layout
   const scrolling = (lines: readonly Line[]): WhatIfStage => ({
-    height: 1 + lines.findLastIndex(row => plainText(row).trim() !== ''),
+    height: countUsedRows(lines),
     draw: top => stageInView(lines, rows, top),
   })
   const pictures = whatIfShowListOf(origin.showList, run.session.lab, answer.before.view)

@@ -5,9 +5,11 @@ import type { Size } from '../../terminal/size.ts'
 import type { Style, Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 import type { PagedText } from '../../widgets/screen/pager.ts'
 import { dotsOf, reasonLines, resultLines, stopEntries } from './answer-lines.ts'
-import { choiceEntries, entriesInView, pointer, words } from './list-lines.ts'
+import { choiceEntries, entriesInView } from './list-lines.ts'
 import {
   type AnswerPlace,
   askedQuestionOf,
@@ -23,7 +25,8 @@ type Words = Pick<PagedText, 'lines' | 'pinned'>
 
 const OPENING = /^What if /
 
-const paragraph = (text: string, columns: number, style?: Style): LineBlock => wrapToWidth(words(text, style), columns)
+const paragraph = (text: string, columns: number, style?: Style): LineBlock =>
+  wrapToWidth(textLine(text, style), columns)
 
 /** Completes "What if". A question keeps its own words for as long as its change stands. */
 const clausesOf = (place: WhatIfPlace): string =>
@@ -67,8 +70,12 @@ const menuWords = (state: OpenWhatIf, { columns, rows }: Size, theme: Theme): Wo
         ? [`${index + 1}`, entry.ask.replace(OPENING, ''), false]
         : [entry.key, entry.label, objectsOf(entry, state, place).length === 0]
     const tick = 'ask' in entry && seenQuestions.includes(entry) ? line(`\u00a0${theme.glyph.ok}`, 'ok') : []
-    const label = [...words(text, isFaint ? 'dim' : isChosen ? 'strong' : 'plain'), ...tick]
-    return wrapAfterPrefix([...pointer(isChosen, theme), ...line(`${key} `, isFaint ? 'dim' : 'key')], label, columns)
+    const label = [...textLine(text, isFaint ? 'dim' : isChosen ? 'strong' : 'plain'), ...tick]
+    return wrapAfterPrefix(
+      [...cursorMargin(isChosen, theme), ...line(`${key} `, isFaint ? 'dim' : 'key')],
+      label,
+      columns,
+    )
   })
   const count = all.filter(entry => 'ask' in entry).length
   const parted = count === 0 ? entries : entries.with(count, [line('Or try your own', 'dim'), ...entries[count]!])

@@ -1,5 +1,6 @@
 import { blankLine, type Line } from '../../terminal/line.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { padded } from '../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
 import { checklistLine } from '../lesson/checklist.ts'
@@ -25,6 +26,5 @@ export const projectedGoalLines = (state: LessonState, { size, theme, focus }: S
       : checklistLine(goal, isReached, shownRunOf(state).session, columns, theme)
   const words = wrapToWidth(checklist, columns)
   const message = wrapToWidth(pageMessageOf(state, theme) ?? blankLine, columns)
-  const padding = Array.from({ length: Math.max(0, MESSAGE_ROWS - message.length) }, () => blankLine)
-  return [...words, ...message, ...padding]
+  return [...words, ...padded(message, Math.max(MESSAGE_ROWS, message.length))]
 }

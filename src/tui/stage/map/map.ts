@@ -1,6 +1,6 @@
 import { Canvas } from '../../terminal/canvas.ts'
 import type { Line } from '../../terminal/line.ts'
-import { createTheme, type Theme } from '../../terminal/theme.ts'
+import { PLAIN_THEME, type Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { drawBorder } from '../border.ts'
 import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
@@ -107,11 +107,7 @@ export const drawMap = (view: MapView, width: number, height: number, theme: The
 
 /** The id of the machine, client or message at this cell, or null. */
 export const hitTestMap = (view: MapView, width: number, height: number, x: number, y: number): string | null => {
-  const { placement, messages } = drawMapWithPositions(
-    view,
-    { width, height },
-    createTheme({ colour: false, unicode: true }),
-  )
+  const { placement, messages } = drawMapWithPositions(view, { width, height }, PLAIN_THEME)
   const within = (columns: number): DrawnMessage | undefined =>
     messages.find(({ message, head }) => message.state !== 'lost' && Math.abs(head.x - x) <= columns && head.y === y)
   const [id = null] =

@@ -1,4 +1,4 @@
-import { blankLine, type Line, plainText } from '../../terminal/line.ts'
+import { blankLine, type Line, line, lineWidth, plainText } from '../../terminal/line.ts'
 
 /** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
 export type LineBlock = readonly Line[]
@@ -27,3 +27,18 @@ export const firstFormThatFits = (
   forms.find(({ length }) => length <= rows - spareRows) ?? forms.find(({ length }) => length <= rows)
 
 export const countUsedRows = (lines: LineBlock): number => 1 + lines.findLastIndex(row => plainText(row).trim() !== '')
+
+/** Adds blank rows, or cuts off the last ones, to make exactly `rows`. */
+export const padded = (lines: LineBlock, rows: number): LineBlock =>
+  Array.from({ length: rows }, (_, row) => lines[row] ?? blankLine)
+
+/** Puts as many items side by side as fit into `columns`. */
+export const packRows = (items: readonly Line[], columns: number, gap = 2): LineBlock => {
+  const rows: Line[] = []
+  for (const item of items) {
+    const joined = [...(rows.at(-1) ?? []), ...line(' '.repeat(gap)), ...item]
+    if (rows.length > 0 && lineWidth(joined) <= columns) rows[rows.length - 1] = joined
+    else rows.push(item)
+  }
+  return rows
+}

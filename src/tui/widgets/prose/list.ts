@@ -46,20 +46,24 @@ export const cursorAfterKey = (key: string, cursor: ListCursor, count: number): 
 export const numbered = (labels: readonly string[]): readonly ListItem[] =>
   labels.map((label, index) => ({ label, key: index < 9 ? `${index + 1}` : undefined }))
 
+/** The margin of a row, which has the pointer if the cursor is on it. */
+export const cursorMargin = (isChosen: boolean, { glyph }: Theme): Line =>
+  line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
+
 /** As much of the list as fits, scrolled to the cursor. A screen reader gets all of it. */
 export const listLines = (
   items: readonly ListItem[],
   cursor: ListCursor,
   { columns, rows }: Size,
-  { glyph, screenReader }: Theme,
+  theme: Theme,
 ): readonly Line[] => {
   const blocks = items.map(({ key = ' ', label }, index) => {
     const isChosen = index === cursor
-    const prefix = [...line(isChosen ? `${glyph.pointer} ` : '  ', 'accent'), ...line(`${key} `, 'key')]
+    const prefix = [...cursorMargin(isChosen, theme), ...line(`${key} `, 'key')]
     return wrapAfterPrefix(prefix, line(label, isChosen ? 'strong' : 'plain'), columns)
   })
   const lines = blocks.flat()
-  if (screenReader || lines.length <= rows) return lines
+  if (theme.screenReader || lines.length <= rows) return lines
   const lastRowOfCursor = blocks.slice(0, (cursor ?? 0) + 1).flat().length - 1
   const { first, end } = windowOfList(lines.length, lastRowOfCursor, rows - 1)
   const more = [first > 0 && '↑ more', end < lines.length && '↓ more'].filter(Boolean).join('   ')

@@ -19,7 +19,8 @@ const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = 
 export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|min|h|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
-export const withUnitsKept = (spans: Line): Line => spans.map(span => ({ ...span, text: withNoBreakSpaces(span.text) }))
+/** Any text, made safe to print and with its units kept. */
+export const textLine = (text: string, style?: Style): Line => line(withNoBreakSpaces(sanitizeLine(text)), style)
 
 /** Converts parsed prose into styled text that is safe to print. */
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>

@@ -1,8 +1,8 @@
 import { Text } from 'ink'
 import { createContext, type ReactNode, useContext } from 'react'
-import { createTheme, type Style, type Theme } from '../../terminal/theme.ts'
+import { PLAIN_THEME, type Style, type Theme } from '../../terminal/theme.ts'
 
-export const ThemeContext = createContext<Theme>(createTheme({ colour: false, unicode: true }))
+export const ThemeContext = createContext<Theme>(PLAIN_THEME)
 export const useTheme = (): Theme => useContext(ThemeContext)
 
 /** Text in one style, converted to ASCII if the terminal lacks Unicode. */

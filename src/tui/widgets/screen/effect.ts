@@ -26,6 +26,14 @@ export interface LessonRequest {
 
 export type OpenLessonEffect = { readonly type: 'open-lesson'; readonly id: string } & LessonRequest
 
+export const effectToExplain = (page: ExplainingPage): OpenLessonEffect => ({
+  type: 'open-lesson',
+  id: page.lesson,
+  page: page.position,
+  isLookUp: true,
+  explanation: page,
+})
+
 /** The parts of the model that are loaded when a screen first needs them. */
 export type LazyContent = 'glossary' | 'pageLinks' | 'search' | 'atlas'
 

@@ -72,6 +72,8 @@ const fitInOneRow = (hints: readonly KeyHint[], columns: number, gap = MIN_GAP_C
 const gapOf = (hints: readonly KeyHint[], columns: number): number =>
   fitInOneRow(hints, columns, USUAL_GAP_COLUMNS) ? USUAL_GAP_COLUMNS : MIN_GAP_COLUMNS
 
+export const withShortLabel = (hint: KeyHint): KeyHint => ({ ...hint, label: hint.short ?? hint.label })
+
 const withOnlyCurrentValue = ({ values: _, ...hint }: KeyHint): KeyHint => hint
 
 /** Shortens knob hints from `replicas 1 [3] 5` to `replicas [3]`, the widest first, until `hasRoom` is true. */
@@ -98,9 +100,7 @@ export const shortenAndWrapKeyHints = (
   columns: number,
   maxRows: number,
 ): readonly (readonly KeyHint[])[] => {
-  const hints = fullHints.map(hint =>
-    fitInOneRow([hint], columns) ? hint : { ...hint, label: hint.short ?? hint.label },
-  )
+  const hints = fullHints.map(hint => (fitInOneRow([hint], columns) ? hint : withShortLabel(hint)))
   const fewestPossibleRows = wrapKeyHints(hints.map(withOnlyCurrentValue), columns).length
   const rows = Math.max(maxRows, fewestPossibleRows)
   const hasRoom = (candidates: readonly KeyHint[]): boolean =>
@@ -137,7 +137,7 @@ export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number, ha
   const wayOn = keys.find(({ isWayOn }) => isWayOn) ?? keys.find(({ key }) => key === 'enter') ?? keys[0]
   const rowWith = (others: readonly KeyHint[]): readonly KeyHint[] => {
     const row = [...words, ...(wayOn ? [wayOn] : []), ...others, ...(hasHelp ? [HELP] : [])]
-    const form = fitInOneRow(row, columns) ? row : row.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
+    const form = fitInOneRow(row, columns) ? row : row.map(withShortLabel)
     const fits = row.length - words.length <= MAX_FOOTER_KEYS && fitInOneRow(form, columns)
     if (!fits && others.length > 0) return rowWith(withoutLeastImportant(others))
     const minorKeys = others.filter(({ priority = 0 }) => priority <= MAX_MINOR_PRIORITY)

@@ -1,9 +1,7 @@
 import { type Line, line, lineWidth } from '../../terminal/line.ts'
-import { hintLine, type KeyHint } from './keys.tsx'
+import { hintLine, type KeyHint, withShortLabel } from './keys.tsx'
 
 const GAP = '   '
-
-const shortened = (hint: KeyHint): KeyHint => ({ ...hint, label: hint.short ?? hint.label })
 
 /** The hints after a notice, which may be empty. To fit, they are shortened and then left out, the last one first. */
 export const readingHintsAfter = (notice: Line, hints: readonly KeyHint[], columns: number): Line => {
@@ -13,7 +11,7 @@ export const readingHintsAfter = (notice: Line, hints: readonly KeyHint[], colum
     ...hints
       .flatMap((hint, index) => [
         ...line(GAP),
-        ...hintLine(index < hints.length - count ? hint : shortened(hint), true),
+        ...hintLine(index < hints.length - count ? hint : withShortLabel(hint), true),
       ])
       .slice(notice.length === 0 ? 1 : 0),
   ])

@@ -14,9 +14,9 @@ import { capitalise } from '../../../../engine/lab/story/sentence.ts'
 import { alignLeftAndRight, type Line, line, lineWidth } from '../../../terminal/line.ts'
 import type { Size } from '../../../terminal/size.ts'
 import type { Theme } from '../../../terminal/theme.ts'
-import { centredWindowOfList } from '../../../widgets/prose/list-window.ts'
 import { type DesignState, decisionAt, focusedRowOf, valueIdsOf } from '../design-state.ts'
 import { boardDesignOf } from './board-parts.ts'
+import { rowsInView } from './decision-list.ts'
 import { focusedEntryOf, tagsOf } from './subject-list.ts'
 
 const LABEL_COLUMNS = 14
@@ -84,7 +84,6 @@ const titleOf = (state: DesignState): string => {
   return 'step' in entry ? `${label}: ${entry.step.runner.name} to ${entry.step.at.name}` : label
 }
 
-/** With too few rows it scrolls, and an arrow in the margin of its first or last row says so. */
 export const drawChangeList = (state: DesignState, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   const all = focusedEntryOf(state).subject.rows
   const cursor = state.focus.row
@@ -93,19 +92,12 @@ export const drawChangeList = (state: DesignState, { columns, rows }: Size, them
       line(`The changes of ${titleOf(state)}.`),
       ...all.map((row, index) => readRow(state, row, index === cursor)),
     ]
-  const room = rows - 1
-  const top = centredWindowOfList(all.length, cursor ?? 0, room).first
-  const marginOf = (index: number): string => {
-    if (top + index === cursor) return theme.glyph.pointer
-    if (index === 0 && top > 0) return theme.glyph.up
-    return index === room - 1 && top + room < all.length ? theme.glyph.down : ' '
-  }
   const title = `${titleOf(state)} `
   return [
     [...line(title, 'title'), ...line(theme.glyph.horizontal.repeat(Math.max(0, columns - title.length)), 'dim')],
-    ...all
-      .slice(top, top + room)
-      .map((row, index) => drawRow(state, row, marginOf(index), top + index === cursor, columns, theme)),
+    ...rowsInView(all, cursor, rows - 1, theme).map(({ row, margin, isSelected }) =>
+      drawRow(state, row, margin, isSelected, columns, theme),
+    ),
   ]
 }
 

@@ -35,6 +35,18 @@ const drawRow = (row: DecisionRow, isSelected: boolean, margin: string, columns:
 }
 
 /** A list that is too long scrolls with the cursor, and an arrow in the margin of its first or last row says so. */
+export const rowsInView = <Row>(all: readonly Row[], cursor: number | null, room: number, { glyph }: Theme) => {
+  const top = centredWindowOfList(all.length, cursor ?? 0, room).first
+  const marginOf = (index: number): string => {
+    if (top + index === cursor) return glyph.pointer
+    if (index === 0 && top > 0) return glyph.up
+    return index === room - 1 && top + room < all.length ? glyph.down : ' '
+  }
+  return all
+    .slice(top, top + room)
+    .map((row, index) => ({ row, margin: marginOf(index), isSelected: top + index === cursor }))
+}
+
 export const drawDecisionList = (
   decisions: readonly DecisionRow[],
   cursor: number,
@@ -42,12 +54,7 @@ export const drawDecisionList = (
   theme: Theme,
 ): readonly Line[] => {
   if (theme.screenReader) return decisions.map((row, index) => readRow(row, index === cursor))
-  const top = centredWindowOfList(decisions.length, cursor, rows).first
-  const shown = decisions.slice(top, top + rows)
-  const marginOf = (index: number): string => {
-    if (top + index === cursor) return theme.glyph.pointer
-    if (index === 0 && top > 0) return theme.glyph.up
-    return index === rows - 1 && top + rows < decisions.length ? theme.glyph.down : ' '
-  }
-  return shown.map((row, index) => drawRow(row, top + index === cursor, marginOf(index), columns, theme))
+  return rowsInView(decisions, cursor, rows, theme).map(({ row, margin, isSelected }) =>
+    drawRow(row, isSelected, margin, columns, theme),
+  )
 }

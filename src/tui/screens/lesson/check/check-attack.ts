@@ -1,11 +1,10 @@
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
-import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
-import { LabError } from '../../../../engine/lab/definition/lab-error.ts'
+import { type DefinitionPath, LabError } from '../../../../engine/lab/definition/lab-error.ts'
 import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
 import { formatCommand } from '../../../../engine/lab/language/command-text.ts'
 import { WAY_BACK } from '../../../../engine/player/experiment/attack.ts'
-import { createTheme } from '../../../terminal/theme.ts'
+import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
 import { attackVerdictOf, hasWonAttack } from '../../experiment/act.ts'
@@ -17,21 +16,19 @@ import { faultGoalOf, whyExperimentIsClosed } from '../fault-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { goalLines } from '../tasks/goal-lines.ts'
 
-const theme = createTheme({ colour: false, unicode: true })
-
 /** Whether the message fits at 80x24, with the title, the goal's steps and some of the story. */
 export const hasRoomInAttack = (page: LessonState, message: string): boolean => {
   const { proseColumns: columns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
   const used = [
     wrapToWidth(currentPageOf(page).title, columns),
-    goalLines(faultGoalOf(page)!, false, page, { columns, isTight: true }, theme),
+    goalLines(faultGoalOf(page)!, false, page, { columns, isTight: true }, PLAIN_THEME),
     wrapToWidth(message, columns),
   ]
   return used.flat().length + MIN_ATTACK_STORY_ROWS <= rows
 }
 
 const messagesOf = (goal: Goal): readonly (readonly [DefinitionPath, string])[] => {
-  const failed = (text: string): string => `${theme.glyph.bad} ${text} ${WAY_BACK}`
+  const failed = (text: string): string => `${PLAIN_THEME.glyph.bad} ${text} ${WAY_BACK}`
   return [
     [['why'], goal.successExplanation ?? ''],
     ...goal.tips.map((text, index) => [['tips', index], `Tip: ${text}`] as const),

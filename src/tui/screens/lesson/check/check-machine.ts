@@ -5,7 +5,7 @@ import { groupBy } from '../../../../engine/kernel/group-by.ts'
 import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
 import { openSituationOf, resultOf, type Trial, trialsOfSolution, tryCase } from '../../../../engine/lab/tasks/trial.ts'
 import { lineWidth, plainText } from '../../../terminal/line.ts'
-import { createTheme } from '../../../terminal/theme.ts'
+import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { pageStageOf } from '../page-run.ts'
@@ -19,7 +19,6 @@ interface Problem {
 }
 
 const layout = layoutOf(PAGE_TERMINAL_SIZE)
-const theme = createTheme({ colour: false, unicode: true })
 /** The indent and the digit take the rest. */
 const LABEL_COLUMNS = layout.stageColumns - 5
 
@@ -49,7 +48,11 @@ const hasLeak = (state: RoutineState, trial: Trial): boolean => {
   )
   // Each is drawn as the only case, because the stage would otherwise show its number.
   const pictureOf = (one: Trial): string =>
-    `${layOutPageStage(pageStageOf(stateAt(state, { ...one, results: [resultOf(one)], caseIndex: 0 })), layout, theme)
+    `${layOutPageStage(
+      pageStageOf(stateAt(state, { ...one, results: [resultOf(one)], caseIndex: 0 })),
+      layout,
+      PLAIN_THEME,
+    )
       .draw(0)
       .map(plainText)}`
   return [...alike.values()].some(group => new Set(group.map(pictureOf)).size > 1)
@@ -66,7 +69,7 @@ export const findMachineProblems = (page: LessonState): readonly Problem[] => {
   const trials = trialsOfSolution(lab, task.goal).flatMap(withEarlier)
   const deciding = trials.filter(openSituationOf)
   const tooLong = trials
-    .flatMap(trial => numberedControls(stateAt(state, trial), theme))
+    .flatMap(trial => numberedControls(stateAt(state, trial), PLAIN_THEME))
     .find(({ text }) => lineWidth(text) > LABEL_COLUMNS)
   const isTooTall = deciding.some(trial => planStage(pageStageOf(stateAt(state, trial)), layout).controls !== 'rows')
   const leaks = task.goal.machine.picture !== null && deciding.some(trial => hasLeak(state, trial))

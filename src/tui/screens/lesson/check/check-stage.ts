@@ -6,15 +6,15 @@ import { showsRun } from '../../../../course/lesson/to-remember-page.ts'
 import { finalRunsOf } from '../../../../course/play/final-runs.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
+import { sum } from '../../../../engine/kernel/sum.ts'
 import type { StageRun } from '../../../../engine/player/stage-run.ts'
 import { drawStage, layOutStage } from '../../../stage/stage.ts'
 import { plainText } from '../../../terminal/line.ts'
-import { createTheme } from '../../../terminal/theme.ts'
+import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { PICTURE_LAYOUT } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
 
 const layout = PICTURE_LAYOUT
-const theme = createTheme({ colour: false, unicode: true })
 
 const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
@@ -25,15 +25,15 @@ const fitError = (run: StageRun, { showList }: Page): string | undefined => {
     label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
   }))
-  if (needs.reduce((sum, { min }) => sum + min, 0) > rows)
+  if (sum(needs.map(({ min }) => min)) > rows)
     return `the stage has ${rows} rows, but ${needs.map(({ label, min }) => `${label} needs ${min}`).join(' and ')}; show fewer views, or make the panel smaller`
   for (const [index, { panel, height }] of slots.entries()) {
     if (panel.section !== 'panel') continue
     const truncatedRow = panel
-      .draw(width, height, theme)
+      .draw(width, height, PLAIN_THEME)
       .map(plainText)
-      .find(row => row.includes(theme.glyph.ellipsis))
-    const hasOwnEllipsis = panel.describe(theme).some(row => plainText(row).includes(theme.glyph.ellipsis))
+      .find(row => row.includes(PLAIN_THEME.glyph.ellipsis))
+    const hasOwnEllipsis = panel.describe(PLAIN_THEME).some(row => plainText(row).includes(PLAIN_THEME.glyph.ellipsis))
     if (truncatedRow !== undefined && !hasOwnEllipsis)
       return `the stage has ${width} columns, and ${needs[index]?.label} is cut off in "${truncatedRow.trim()}"; shorten its labels`
   }
@@ -54,7 +54,7 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
     known.has(name) ||
-    drawStage(run, layout, theme, { showList }).some(row => normalise(plainText(row)).includes(normalise(name)))
+    drawStage(run, layout, PLAIN_THEME, { showList }).some(row => normalise(plainText(row)).includes(normalise(name)))
   )
 }
 

@@ -14,7 +14,7 @@ import { replayUntilCondition } from '../../../../engine/lab/tasks/replay-until-
 import { workloadEndUsOf } from '../../../../engine/player/forecast.ts'
 import type { StageRun } from '../../../../engine/player/stage-run.ts'
 import { nodesWithOverlongCardText } from '../../../stage/stage.ts'
-import { createTheme } from '../../../terminal/theme.ts'
+import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../../../widgets/screen/layout.ts'
 import { startQuiz } from '../../question/quiz-state.ts'
@@ -42,7 +42,6 @@ export interface PageProblem {
 
 const layout = PICTURE_LAYOUT
 const PANE_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
-const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /** Finds the authoring mistakes that show only when the pages are drawn and played at 80x24. */
 export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages): readonly PageProblem[] => {
@@ -158,13 +157,13 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
 
 const countProseRows = (state: LessonState): number =>
   state.task.kind === 'answer'
-    ? countAnswerRows({ ...state, task: state.task }, layout.proseColumns, theme)
-    : pageLines(state, layout, theme).length
+    ? countAnswerRows({ ...state, task: state.task }, layout.proseColumns, PLAIN_THEME)
+    : pageLines(state, layout, PLAIN_THEME).length
 
 /** A short verdict may push the start of the text out of view, but a long one has to fit below the goal. */
 export const hasRoomForVerdict = (state: LessonState, text: string): boolean => {
-  if (faultGoalOf(state)) return hasRoomInAttack(state, `${theme.glyph.bad} ${text}`)
-  const rowsIn = (columns: number): number => wrapToWidth(`${theme.glyph.bad} ${text}`, columns).length
+  if (faultGoalOf(state)) return hasRoomInAttack(state, `${PLAIN_THEME.glyph.bad} ${text}`)
+  const rowsIn = (columns: number): number => wrapToWidth(`${PLAIN_THEME.glyph.bad} ${text}`, columns).length
   return (
     rowsIn(PAGE_TERMINAL_SIZE.columns - 2) <= 2 || countProseRows(state) + 1 + rowsIn(layout.proseColumns) <= PANE_ROWS
   )

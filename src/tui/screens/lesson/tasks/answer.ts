@@ -3,11 +3,10 @@ import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { nameOfPage, predictionPagesOf } from '../../../../course/play/prediction-page.ts'
 import type { TaskOf } from '../../../../course/play/task.ts'
 import { blankLine, type Line, line } from '../../../terminal/line.ts'
-import { sanitizeLine } from '../../../terminal/sanitize.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../../../terminal/wrap-text.ts'
 import { firstFormThatFits, joinWithBlankRows, type LineBlock } from '../../../widgets/prose/line-blocks.ts'
-import { inlinesToSpans, proseLines, withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
+import { inlinesToSpans, proseLines, textLine } from '../../../widgets/prose/prose-lines.ts'
 import { clearQuestionEndings } from '../../../widgets/prose/question-endings.ts'
 import { type Layout, rowsAboveKeys } from '../../../widgets/screen/layout.ts'
 import type { PageState } from '../page-state.ts'
@@ -42,7 +41,7 @@ const answerLines = (state: PageState<AnswerTask>, layout: Layout, theme: Theme)
   const tightTitle = wrap(line(nameOfPage(state.lesson, page), 'title'))
   const title = isLow ? tightTitle : [...tightTitle, blankLine]
   const feedback = feedbackOnAnswer(task)
-  const reply = feedback === null ? [] : wrap(line(withNoBreakSpaces(sanitizeLine(feedback))))
+  const reply = feedback === null ? [] : wrap(textLine(feedback))
   const answer = proseLines(page.blocks, columns, theme.screenReader)
   const all = optionLines(task, columns, theme)
   const hasMarks = task.chosenIndex !== null || task.correctIndex !== null

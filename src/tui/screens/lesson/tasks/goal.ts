@@ -10,11 +10,10 @@ import { isPlaying, showsResult } from '../../../../engine/player/playback-state
 import { createStageRun, withDirection } from '../../../../engine/player/stage-run.ts'
 import { type Verdict, verdictToShow } from '../../../../engine/player/verdict.ts'
 import { line } from '../../../terminal/line.ts'
-import { sanitizeLine } from '../../../terminal/sanitize.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../../widgets/prose/line-blocks.ts'
-import { proseLines, withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
+import { proseLines, textLine } from '../../../widgets/prose/prose-lines.ts'
 import type { Layout } from '../../../widgets/screen/layout.ts'
 import { conditionMark, type TaskRoom } from '../checklist.ts'
 import { type PageState, shownVerdictOf, showsSolvedText, withTaskChanges } from '../page-state.ts'
@@ -130,7 +129,7 @@ export const solvedPaneOf = (
   const { title, onceSolved = [] } = currentPageOf(state)
   const columns = wrapWidthOf(proseColumns, theme)
   const heading = wrapToWidth(line(title, 'title'), columns)
-  const why = wrapToWidth(line(withNoBreakSpaces(sanitizeLine(shownVerdictOf(state)?.text ?? ''))), columns)
+  const why = wrapToWidth(textLine(shownVerdictOf(state)?.text ?? ''), columns)
   const words = joinWithBlankRows([why, proseLines(onceSolved, columns, theme.screenReader)])
   const goals = headlinesIn(columns)
   const roomy = joinWithBlankRows([heading, checklistIn(columns), words])

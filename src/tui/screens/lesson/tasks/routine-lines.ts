@@ -12,7 +12,7 @@ import type { Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
 import { hasNumericOption } from '../../../widgets/prose/numbered-options.ts'
-import { withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../../widgets/prose/prose-lines.ts'
 import { conditionMark, stepLines, type TaskRoom, unbroken } from '../checklist.ts'
 import { casesToWatchOf, type RoutineState, showsFoundDilemma } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
@@ -73,7 +73,7 @@ export const situationPanel = (trial: Trial, { rows }: Situation): Panel => {
   const rowLines = (columns: number): readonly Line[] =>
     rows.flatMap(({ heading, text }) => {
       const isNew = before && !before.some(row => row.heading === heading && row.text === text)
-      const value = line(withNoBreakSpaces(sanitizeLine(text)), isNew ? 'accent' : 'strong')
+      const value = textLine(text, isNew ? 'accent' : 'strong')
       return rowOf(sanitizeLine(heading), value, columns)
     })
   const taken = stepsTakenIn(trial)

@@ -2,7 +2,7 @@ import { CATEGORICAL_COLOURS } from '../../../../engine/lab/definition/panels/vo
 import type { SequenceShape } from '../../../../engine/lab/panels/shapes/sequence.ts'
 import { Canvas } from '../../../terminal/canvas.ts'
 import { type Line, line, lineWidth, truncateLine } from '../../../terminal/line.ts'
-import { createTheme, type Theme, type Tone } from '../../../terminal/theme.ts'
+import { PLAIN_THEME, type Theme, type Tone } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { indentLines, wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
 import type { Panel } from '../../panel.ts'
@@ -27,8 +27,6 @@ export interface SequencePanel extends Panel {
 
 const REQUEST_TONES: readonly Tone[] = [...CATEGORICAL_COLOURS, 'plain']
 const MIN_BODY_ROWS = 3
-/** Themes differ only in their glyphs, so any will do for counting lines. */
-const MEASURING_THEME = createTheme({ colour: false, unicode: true })
 
 interface Drawing {
   readonly head: readonly Line[]
@@ -130,7 +128,8 @@ export const sequencePanel = (
   }
   return {
     heightRange: width => {
-      const drawing = drawingOf(shape, width, MEASURING_THEME)
+      // Themes differ only in their glyphs, so any will do for counting lines.
+      const drawing = drawingOf(shape, width, PLAIN_THEME)
       const ideal = heightOf(drawing, false)
       return {
         min: Math.min(ideal, drawing.head.length + MIN_BODY_ROWS + drawing.breach.length),
@@ -139,7 +138,7 @@ export const sequencePanel = (
       }
     },
     maxScrolledUp: (width, height) => {
-      const { body, shown } = viewOf(width, height, MEASURING_THEME)
+      const { body, shown } = viewOf(width, height, PLAIN_THEME)
       return body.length - shown
     },
     draw: (width, height, theme) => {
