@@ -70,6 +70,10 @@ export interface JudgeTestSolution extends TextFile {
  */
 export const LEARNER_CODE_KEYWORD = 'solution'
 
+/** The judge supplies the other machines' programs. */
+export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
+  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
+
 /**
  * The rule id that the judge reports if the learner's code fails to compile, throws, hangs or misuses the API. Do not
  * change the string, because saved progress and exercise files contain it.

@@ -53,7 +53,7 @@ export const validateOptionalPages = (pages: readonly Page[], lab: LabDefinition
     )
 }
 
-const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
+export const isOptionalQuestionsPage = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
 
 /** Consecutive optional pages must stay together, because one may continue the run of the page before it. */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean => {

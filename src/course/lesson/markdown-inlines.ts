@@ -3,7 +3,7 @@ import ENTITIES from 'sucrase/dist/esm/parser/plugins/jsx/xhtml.js'
 import { jointBetweenLines } from '../../engine/kernel/cjk.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { indexOfControlCharacter } from '../../files/control-character.ts'
-import type { InlineText } from './prose.ts'
+import { type InlineText, textOfInlines } from './prose.ts'
 
 export interface MarkdownLocation {
   readonly file: string
@@ -134,15 +134,13 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): InlineTe
       where,
       `the link "${link.text}" goes to ${link.href}; link to glossary:entry, list the URL under the sources, or put it in backticks`,
     )
-  const words = parseInlines(link.tokens, where, 'term').map(({ text }) => text)
-  return { text: words.join('') || term, style: 'term', term }
+  return { text: textOfInlines(parseInlines(link.tokens, where, 'term')) || term, style: 'term', term }
 }
 
 const HIGHLIGHT_LINK_PREFIX = 'stage:'
 
 /** Parses a link such as `[the leader](stage:n1)`, or just `[n1](stage:)`. */
 const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): InlineText => {
-  const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
-  const text = words.join('')
+  const text = textOfInlines(parseInlines(link.tokens, where, 'highlight'))
   return { text, style: 'highlight', highlight: link.href.slice(HIGHLIGHT_LINK_PREFIX.length) || text }
 }

@@ -1,6 +1,7 @@
 import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import { sum } from '../../engine/kernel/sum.ts'
 import type { Page } from './page.ts'
-import { type InlineText, inlinesOfBlock, type ProseBlock } from './prose.ts'
+import { type InlineText, type ProseBlock, textsOfBlock } from './prose.ts'
 
 export const textOfStops = ({ stops = [] }: Page): readonly ProseBlock[] => stops.flatMap(({ blocks }) => blocks)
 
@@ -13,19 +14,13 @@ export const textWithStops = (page: Page): readonly ProseBlock[] => [
 
 const countWordsOfBlock = memoizeWeakly(
   (block: ProseBlock): number =>
-    inlinesOfBlock(block)
-      .flatMap(inlines =>
-        inlines
-          .map(({ text }) => text)
-          .join('')
-          .split(/\s+/),
-      )
+    textsOfBlock(block)
+      .flatMap(text => text.split(/\s+/))
       .filter(word => /[\p{L}\p{N}]/u.test(word)).length,
 )
 
 /** Code does not count. */
-export const countWords = (blocks: readonly ProseBlock[]): number =>
-  blocks.reduce((count, block) => count + countWordsOfBlock(block), 0)
+export const countWords = (blocks: readonly ProseBlock[]): number => sum(blocks.map(block => countWordsOfBlock(block)))
 
 export const transformPageText = (page: Page, change: (inline: InlineText) => InlineText | InlineText[]): Page => {
   const transform = (block: ProseBlock): ProseBlock => {

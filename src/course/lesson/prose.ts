@@ -24,6 +24,11 @@ export const inlinesOfBlock = (block: ProseBlock): readonly (readonly InlineText
   return block.kind === 'list' ? block.items : [block.text]
 }
 
+export const textOfInlines = (inlines: readonly InlineText[]): string => inlines.map(({ text }) => text).join('')
+
+/** One text per paragraph, list item or table cell. */
+export const textsOfBlock = (block: ProseBlock): readonly string[] => inlinesOfBlock(block).map(textOfInlines)
+
 /** Distinct, and in order of appearance. */
 export const proseLinkTargetsOf = (
   blocks: readonly ProseBlock[],

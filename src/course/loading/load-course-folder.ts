@@ -17,8 +17,7 @@ import type { AtlasSystem } from '../atlas/system.ts'
 import type { Case } from '../cases/case.ts'
 import { readCaseVariants } from '../cases/read-case.ts'
 import type { CourseIndex, Track } from '../catalogue/course.ts'
-import type { TrackQuizzes } from '../catalogue/course-content.ts'
-import { type Course, type SandboxLab, unknownLessonError } from '../catalogue/course-content.ts'
+import { type Course, type SandboxLab, type TrackQuizzes, unknownLessonError } from '../catalogue/course-content.ts'
 import { type CourseDefinition, courseSchema, listedLessonIds } from '../catalogue/course-file.ts'
 import { lessonSummaryOf } from '../catalogue/lesson-summary.ts'
 import { summariseTrackQuiz } from '../catalogue/question-pages.ts'
@@ -291,8 +290,8 @@ export const loadSandboxLabs = (
   folder: string,
   labEvaluator: LabEvaluator,
   { memoize = passThroughMemoizer, bundled }: LoadCourseOptions = {},
-): readonly SandboxLab[] => {
-  return readSandboxLabFiles(folder, bundled).map(labFile => {
+): readonly SandboxLab[] =>
+  readSandboxLabFiles(folder, bundled).map(labFile => {
     const { name } = parse(labFile.file)
     return memoize(['lab', JSON.stringify(labFile)], `Reading the lab ${name}`, () => {
       const parsed = parseAndMigrateLabYaml(labFile)
@@ -301,7 +300,6 @@ export const loadSandboxLabs = (
       return { name, about, lab: upgradeSandboxLab(lab, labFile) }
     })
   })
-}
 
 export interface CourseWideContent {
   readonly glossary: readonly GlossaryEntry[]

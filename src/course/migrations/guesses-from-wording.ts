@@ -8,7 +8,7 @@ import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import type { GoalDefinition } from '../../engine/lab/definition/task-schema.ts'
 import { type Page, printableKeysOf } from '../lesson/page.ts'
 import type { PageStop } from '../lesson/page-stops.ts'
-import { inlinesOfBlock } from '../lesson/prose.ts'
+import { inlinesOfBlock, textsOfBlock } from '../lesson/prose.ts'
 
 /** An author's words name a key by its letter on the screen. */
 type ScreenLetters = LabDefinition['screenLetters']
@@ -17,11 +17,7 @@ const keyShownAs = (text: string, keys: readonly string[], screenLetters: Screen
   keys.find(key => (screenLetters?.[key] ?? key) === text)
 
 const stopWithKey = (stop: PageStop, { offeredKeys }: Page, screenLetters: ScreenLetters): PageStop => {
-  const sentence = stop.blocks
-    .flatMap(inlinesOfBlock)
-    .flat()
-    .map(({ text }) => text)
-    .join('')
+  const sentence = stop.blocks.flatMap(textsOfBlock).join('')
   const key = keyShownAs(/\bpress\s(\w)\b/i.exec(sentence)?.[1] ?? '', offeredKeys, screenLetters)
   return key === undefined ? stop : { key, ...stop }
 }

@@ -1,5 +1,5 @@
 import type { Knob } from '../../engine/lab/definition/lab.ts'
-import { inlinesOfBlock, type ProseBlock } from '../lesson/prose.ts'
+import { type ProseBlock, textsOfBlock } from '../lesson/prose.ts'
 
 export interface FixedSentence {
   readonly text: string
@@ -19,13 +19,8 @@ export const sentencesNamingValues = (
   switches: readonly Knob[],
 ): readonly FixedSentence[] =>
   blocks
-    .flatMap(inlinesOfBlock)
-    .flatMap(inlines =>
-      inlines
-        .map(({ text }) => text)
-        .join('')
-        .split(/(?<=[.?!])\s+/),
-    )
+    .flatMap(textsOfBlock)
+    .flatMap(text => text.split(/(?<=[.?!])\s+/))
     .map(text => ({
       text,
       switches: switches

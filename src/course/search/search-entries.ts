@@ -10,7 +10,7 @@ import { headingOf } from '../lesson/heading.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
 import { textWithStops } from '../lesson/page-text.ts'
-import { inlinesOfBlock, type ProseBlock } from '../lesson/prose.ts'
+import { type ProseBlock, textsOfBlock } from '../lesson/prose.ts'
 import { isToRememberPage } from '../lesson/to-remember-page.ts'
 import { settingNamesOf, toolsOf } from '../lesson/tool.ts'
 import { nameOfPage } from '../play/prediction-page.ts'
@@ -61,11 +61,7 @@ export const allNamesOf = ({ title, otherNames = [], names = [] }: SearchEntry):
 ]
 
 const paragraphsOf = (blocks: readonly ProseBlock[]): readonly string[] =>
-  blocks.flatMap(block =>
-    block.kind === 'code'
-      ? block.lines
-      : inlinesOfBlock(block).map(inlines => inlines.map(({ text }) => text).join('')),
-  )
+  blocks.flatMap(block => (block.kind === 'code' ? block.lines : textsOfBlock(block)))
 
 const linkTo = (lesson: Lesson, page: Page): NonNullable<SearchEntry['page']> => ({
   lesson: lesson.id,

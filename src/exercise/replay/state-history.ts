@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
+import { type Exercise, machinesRunningLearnerCode } from '../../course/exercises/exercise.ts'
 import { formatValueSnapshotToFit } from './format-snapshot.ts'
 import type { RunLogEntry } from './run-log-entry.ts'
 import { CLASS_NAME_KEY, type InspectedVariables } from './snapshot.ts'
@@ -41,7 +41,7 @@ export class StateHistory {
   constructor(entries: readonly RunLogEntry[], exercise: Exercise) {
     this.#entries = entries
     this.#exercise = exercise
-    this.servers = Object.keys(exercise.machines).filter(id => exercise.machines[id]!.runs === LEARNER_CODE_KEYWORD)
+    this.servers = machinesRunningLearnerCode(exercise)
   }
 
   /** A server with its card: `n2 (leader, term 3)`. */

@@ -107,3 +107,11 @@ export class Canvas {
     return this.#cellStyles[cell] ?? NO_STYLE
   }
 }
+
+export const drawLine = (canvas: Canvas, x: number, y: number, line: Line): void => {
+  let column = x
+  for (const { text, style } of line) {
+    canvas.text(column, y, text, style)
+    column += stringWidth(text)
+  }
+}

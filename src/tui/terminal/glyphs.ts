@@ -68,6 +68,8 @@ const pickGlyphs = (pick: (forms: readonly [unicode: string, ascii: string]) => 
 export const UNICODE_GLYPHS: Glyphs = pickGlyphs(([unicode]) => unicode)
 export const ASCII_GLYPHS: Glyphs = pickGlyphs(([, ascii]) => ascii)
 
+export const glyphsFor = (unicode: boolean): Glyphs => (unicode ? UNICODE_GLYPHS : ASCII_GLYPHS)
+
 /** The glyph at index n fills n eighths of a cell, from the bottom. */
 export const verticalBarGlyphs = (unicode: boolean): readonly string[] => [...(unicode ? ' ▁▂▃▄▅▆▇█' : ' ..::||##')]
 

@@ -1,5 +1,5 @@
 import type { CategoricalColour } from '../../engine/lab/definition/panels/vocabulary.ts'
-import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
+import { type Glyphs, glyphsFor, toAscii } from './glyphs.ts'
 import { type Background, type Hue, type Palette, paletteOf } from './palette.ts'
 
 /**
@@ -165,7 +165,7 @@ export const createTheme = ({
     screenReader,
     has256Colours,
     background,
-    glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS,
+    glyph: glyphsFor(unicode),
     text: text => (unicode ? text : toAscii(text)),
     paint: (style, text) => {
       const key = typeof style === 'string' ? style : style.join(' ')

@@ -1,7 +1,7 @@
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
-import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/terminal/glyphs.ts'
+import { glyphsFor } from '../../../tui/terminal/glyphs.ts'
 import { commandLineForTerm } from '../../command-lines.ts'
 import { renderContents } from './contents.ts'
 import type { LessonPrintOptions } from './lesson-notes.ts'
@@ -11,7 +11,7 @@ import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { inlineCode } from './task-blocks.ts'
 
 const preface = (lessons: readonly Lesson[], { unicode, folder }: LessonPrintOptions): string => {
-  const { now, note } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const { now, note } = glyphsFor(unicode)
   const [term = 'quorum'] = proseLinkTargetsOf(lessons.flatMap(({ pages }) => pages.flatMap(({ blocks }) => blocks)))
   return renderMarkdown([
     paragraphBlock(

@@ -5,7 +5,7 @@ import type { Json } from '../../../engine/kernel/json.ts'
 import type { Operation } from '../../../engine/kernel/operation.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { formatUsAsSeconds, formatUsSpan } from '../../../engine/kernel/time.ts'
-import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/terminal/glyphs.ts'
+import { type Glyphs, glyphsFor } from '../../../tui/terminal/glyphs.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
 import type { RunReport } from './run-report.ts'
@@ -76,7 +76,7 @@ const section = (heading: string, lines: readonly string[], placeholder: string)
 ]
 
 export const formatRunReport = (report: RunReport, unicode: boolean): string => {
-  const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const glyphs = glyphsFor(unicode)
   const { code, lab, seed, nowUs, trace, history, findings, verdicts, skippedCommands } = report
   const goals = report.goals.filter(({ isRetired, isReached }) => isReached || !isRetired)
   const head = formatTable(
@@ -119,7 +119,7 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
 
 /** The time and the text. */
 export const cellsOfStoryLine = ({ atUs, end, kind, text }: RunReport['story'][number], unicode: boolean): string[] => {
-  const { note, dash } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const { note, dash } = glyphsFor(unicode)
   const glyph = kind === 'finding' ? `${note} ` : ''
   return [`${formatUsSpan(atUs, end?.atUs, 3).replace('–', dash)} s`, `${glyph}${sanitizeLine(text)}`]
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../engine/lab/sweep/outcomes.ts'
 import { guaranteeNames } from '../../../engine/protocols/guarantees.ts'
 import { barText } from '../../../tui/stage/shapes/gauge-bar.ts'
-import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/terminal/glyphs.ts'
+import { glyphsFor } from '../../../tui/terminal/glyphs.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
@@ -37,7 +37,7 @@ export type StalenessSweepOptions = Readonly<{ latency: LatencyProfileName; n: n
 const BAR_COLUMNS = 20
 
 const bar = (fraction: number, unicode: boolean): string =>
-  barText(fraction, BAR_COLUMNS, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
+  barText(fraction, BAR_COLUMNS, { glyph: glyphsFor(unicode), unicode })
 
 /** A fraction below 1 is never rounded up to 100 %. */
 const formatEstimate = (fraction: number, digits: number): string => {
@@ -50,7 +50,7 @@ const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }
   `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
 export const formatProgressBarLine = (done: number, total: number, unicode: boolean): string => {
-  const { dot } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
+  const { dot } = glyphsFor(unicode)
   const filled = bar(done / total, unicode)
   return `${filled}${dot.repeat(BAR_COLUMNS - filled.length)} ${formatWithCommas(done)} of ${formatWithCommas(total)}. Ctrl+c shows the result so far.`
 }

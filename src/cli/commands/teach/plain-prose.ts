@@ -1,17 +1,15 @@
-import { type InlineText, inlinesOfBlock, type ProseBlock } from '../../../course/lesson/prose.ts'
+import { type ProseBlock, textOfInlines, textsOfBlock } from '../../../course/lesson/prose.ts'
 import { formatTable } from '../../format-table.ts'
 import { wrapParagraph } from '../../plain-text.ts'
 
 /** A paragraph to wrap, or lines that keep their breaks and indentation, such as code. */
 export type Passage = string | readonly string[]
 
-const textOf = (spans: readonly InlineText[]): string => spans.map(({ text }) => text).join('')
-
 export const passagesOf = (blocks: readonly ProseBlock[]): readonly Passage[] =>
   blocks.flatMap((block): readonly Passage[] => {
     if (block.kind === 'code') return [block.lines]
-    if (block.kind !== 'table') return inlinesOfBlock(block).map(textOf)
-    const rows = block.rows.map(row => row.map(textOf))
+    if (block.kind !== 'table') return textsOfBlock(block)
+    const rows = block.rows.map(row => row.map(textOfInlines))
     return [
       formatTable(
         rows,

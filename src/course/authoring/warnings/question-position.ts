@@ -1,4 +1,5 @@
 import type { Page } from '../../lesson/page.ts'
+import { textOfInlines } from '../../lesson/prose.ts'
 
 const SENTENCE_AFTER_QUESTION = /\?["\u201d)]?\s+\p{Lu}[^?]*$/u
 
@@ -10,5 +11,5 @@ export const whyQuestionCanBeCut = (text: string): string | null =>
 
 export const whyPagesQuestionCanBeCut = ({ blocks, askingParagraph = 0 }: Page): string | null => {
   const paragraph = blocks.filter(block => block.kind === 'paragraph')[askingParagraph - 1]
-  return paragraph ? whyQuestionCanBeCut(paragraph.text.map(({ text }) => text).join('')) : null
+  return paragraph ? whyQuestionCanBeCut(textOfInlines(paragraph.text)) : null
 }

@@ -4,7 +4,7 @@ import { ContentError } from '../../../files/content-error.ts'
 import type { LessonParts } from '../../lesson/assemble-lesson.ts'
 import { currentPageId, type FormerPages, withCurrentPageIds } from '../../lesson/former-pages.ts'
 import type { FrontMatter } from '../../lesson/front-matter.ts'
-import { withOptionalQuestionsPage } from '../../lesson/main-path.ts'
+import { isOptionalQuestionsPage, withOptionalQuestionsPage } from '../../lesson/main-path.ts'
 import type { Page, SettingLine } from '../../lesson/page.ts'
 import { toSelectedPage } from '../../lesson/selected-page.ts'
 
@@ -25,10 +25,8 @@ interface Name {
 const settingOf = ({ passedOn = [] }: Page, name: string): SettingLine | undefined =>
   passedOn.findLast(setting => setting.name === name)
 
-const isGenerated = ({ task }: Page): boolean => task.kind === 'questions' && task.optional === true
-
 const numberOf = (page: Page, file: string): number | undefined => {
-  if (isGenerated(page)) return OPTIONAL_QUESTIONS_NUMBER
+  if (isOptionalQuestionsPage(page)) return OPTIONAL_QUESTIONS_NUMBER
   const setting = settingOf(page, 'number')
   if (setting !== undefined && !/^[1-9]\d?$/.test(setting.value))
     throw new ContentError({ file, line: setting.line }, '"number:" must be followed by a number from 1 to 99')
@@ -37,7 +35,7 @@ const numberOf = (page: Page, file: string): number | undefined => {
 
 const aliasesOf = (page: Page, file: string): readonly Name[] => {
   const setting = settingOf(page, 'aliases')
-  if (setting === undefined || isGenerated(page)) return []
+  if (setting === undefined || isOptionalQuestionsPage(page)) return []
   return setting.value.split(/,?\s+|(?<==\d+),/).map(word => {
     const [, id, number] = ALIAS.exec(word) ?? []
     if (id === undefined)

@@ -10,7 +10,7 @@ import { cursorMargin } from '../../widgets/prose/list.ts'
 import { centredWindowOfList } from '../../widgets/prose/list-window.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
-import { type OwnDesignState, selectedFindingOf, toldFindingsOf } from './own-design-state.ts'
+import { doneOf, type OwnDesignState, selectedFindingOf, toldFindingsOf } from './own-design-state.ts'
 import { drawDiagram, writerFor } from './page.ts'
 import { markLine } from './verdicts.ts'
 
@@ -54,7 +54,7 @@ export const drawFinding = (
 }
 
 const drawSummary = ({ own, days, running }: OwnDesignState, context: ScreenContext): readonly Line[] => {
-  const done = days.flatMap(day => day ?? [])
+  const done = doneOf(days)
   const { paragraph } = writerFor(context)
   if (!running) return paragraph([describeVerdict(own, done), ...caveatsOf(own, done)].join(' '))
   // A screen reader would read the count again for each day.

@@ -20,7 +20,7 @@ import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
 import { cursorMargin } from '../../widgets/prose/list.ts'
 import { centredWindowOfList } from '../../widgets/prose/list-window.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-import { layoutOf } from '../../widgets/screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
 import { drawFinding } from './own-design-findings.ts'
 import { ACCEPTED, type OwnDesignState, selectedFindingOf } from './own-design-state.ts'
 import { drawDiagram, writerFor } from './page.ts'
@@ -89,7 +89,7 @@ const drawTable = ({ own, days, cursor }: OwnDesignState, { theme, size }: Scree
     '',
     requests.map(name => cell(name, `${own.served[name]} %`)),
   )
-  const hasAllShares = lineWidth(names) <= size.columns - 2
+  const hasAllShares = lineWidth(names) <= bodyColumnsOf(size)
   const drawShares = ({ result, isAccepted }: ReviewedDay): Line => {
     const shares = hasAllShares ? result.shares : (worstShareOf(own, result) ?? [])
     return [shares].flat().flatMap(({ request, percent, passes }) => {

@@ -17,7 +17,7 @@ import { Screen } from '../../widgets/screen/screen.tsx'
 import { scrollWindowOf } from '../../widgets/screen/scroll.ts'
 import { drawFindings } from './own-design-findings.ts'
 import { drawDays, drawOwnPage, drawProblem } from './own-design-pages.ts'
-import { type OwnDesignState, selectedFindingOf, toldFindingsOf } from './own-design-state.ts'
+import { doneOf, type OwnDesignState, selectedFindingOf, toldFindingsOf } from './own-design-state.ts'
 import { type Body, fitToScreen } from './page.ts'
 import { drawReport } from './report/report-body.ts'
 import { reportKeysOf } from './report/report-keys.ts'
@@ -55,7 +55,7 @@ const keysOf = (state: OwnDesignState): readonly KeyHint[] => {
 /** A screen reader would read the screen again for each percent. */
 const SPOKEN_STEP_PERCENT = 25
 
-const boundOf = ({ days }: OwnDesignState) => shortestBoundOf(boundsOf(days.flatMap(day => day ?? [])))
+const boundOf = ({ days }: OwnDesignState) => shortestBoundOf(boundsOf(doneOf(days)))
 
 const verdictOf = (state: OwnDesignState, { theme }: ScreenContext) => {
   const { own, days, running, error } = state
@@ -68,10 +68,7 @@ const verdictOf = (state: OwnDesignState, { theme }: ScreenContext) => {
   if (failed === 0 && undecided > 0)
     return { style: 'unknown', text: `${undecided} of ${count} days undecided` } as const
   if (failed > 0) return { style: 'bad', text: `${failed} of ${count} days fail` } as const
-  const [untested] = untestedPromisesOf(
-    own,
-    days.flatMap(day => day ?? []),
-  )
+  const [untested] = untestedPromisesOf(own, doneOf(days))
   if (untested) return { style: 'unknown', text: `promise ${numberOf(own, untested)} never tested` } as const
   const bound = boundOf(state)
   return { style: 'ok', text: bound ? `passes faults up to ${formatBound(bound)}` : `all ${count} days pass` } as const

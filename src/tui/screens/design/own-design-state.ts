@@ -62,7 +62,7 @@ const reportedDayOf = (own: OwnDesign, { about, isAccepted, isComplete, result }
   return { design: own.design, demands: own, result, about: [about, ...remarks.filter(Boolean)].join(' ') }
 }
 
-const doneOf = (days: DaysSoFar): readonly ReviewedDay[] => days.flatMap(day => day ?? [])
+export const doneOf = (days: DaysSoFar): readonly ReviewedDay[] => days.flatMap(day => day ?? [])
 
 /** A state keeps its `own` for as long as it keeps its `days`. */
 const told = new WeakMap<

@@ -6,9 +6,10 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Style } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { describeIdleKey, type PressedKey } from '../../widgets/keymap.ts'
+import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
 import { withViKeys } from '../../widgets/prose/list.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-import { layoutOf } from '../../widgets/screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
 import { scrollWindowOf } from '../../widgets/screen/scroll.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 
@@ -16,7 +17,7 @@ export const LABEL_COLUMNS = 15
 const MAX_COLUMNS = 100
 
 export const writerFor = ({ size, theme }: ScreenContext, maxColumns = MAX_COLUMNS) => {
-  const columns = wrapWidthOf(Math.min(maxColumns, size.columns - 2), theme)
+  const columns = wrapWidthOf(Math.min(maxColumns, bodyColumnsOf(size)), theme)
   const after = (prefix: Line, text: string, style: Style = 'plain'): Line[] =>
     wrapAfterPrefix(prefix, line(text, style), columns)
   return {
@@ -36,8 +37,8 @@ export const padRows = (lines: readonly Line[], rows: number): readonly Line[] =
 /** Without the blank rows at its end. */
 export const drawDiagram = (system: SystemShape, { size, theme }: ScreenContext, rows: number): readonly Line[] => {
   const panel = systemPanel(system)
-  const lines = theme.screenReader ? panel.describe(theme) : panel.draw(size.columns - 2, rows, theme)
-  return lines.slice(0, 1 + lines.findLastIndex(row => row.some(({ text }) => text.trim() !== '')))
+  const lines = theme.screenReader ? panel.describe(theme) : panel.draw(bodyColumnsOf(size), rows, theme)
+  return lines.slice(0, countUsedRows(lines))
 }
 
 /** What a screen shows between its title and its keys. */
@@ -61,7 +62,7 @@ export const underHeading = (
 export const fitToScreen = (lines: readonly Line[], { size, theme }: ScreenContext): readonly Line[] =>
   lines.map(row => {
     const clean = row.flatMap(({ text, style }) => line(sanitizeLine(text), style))
-    return theme.screenReader ? clean : truncateLine(clean, size.columns - 2, theme)
+    return theme.screenReader ? clean : truncateLine(clean, bodyColumnsOf(size), theme)
   })
 
 export const describeScrollEnd = (key: PressedKey): string => {

@@ -70,7 +70,7 @@ const adviceIfStuck = (exercise: Exercise, exercises: readonly ExerciseSummary[]
 const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course }: ScreenContext,
-): Line[] => {
+): readonly Line[] => {
   const columns = bodyColumnsOf(size)
   if (mode === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
   if (mode === 'task')

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { type Exercise, machinesRunningLearnerCode } from '../../../course/exercises/exercise.ts'
 import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import { CATEGORICAL_COLOURS } from '../../../engine/lab/definition/panels/vocabulary.ts'
 import type { GridCell, GridRow, GridShape } from '../../../engine/lab/panels/shapes/grid.ts'
@@ -7,7 +7,6 @@ import { EMPTY_RECORDED_MACHINE_STATE, type RecordedClusterState } from '../../.
 import type { Panel } from '../../stage/panel.ts'
 import { panelFromPicture } from '../../stage/picture-panel.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
-import { machinesRunningLearnerCode } from './state-panel.ts'
 
 type PanelSpec = NonNullable<Exercise['panel']>
 

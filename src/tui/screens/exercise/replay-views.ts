@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { type Exercise, machinesRunningLearnerCode } from '../../../course/exercises/exercise.ts'
 import { formatNodeId } from '../../../engine/check/format.ts'
 import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import type { JudgedRecording } from '../../../exercise/judge/verdict.ts'
@@ -9,7 +9,6 @@ import { formatLinkDelay } from '../../stage/map/network-of-run.ts'
 import { computeCutMarkers, type SequenceDiagramView } from '../../stage/sequence-diagram.ts'
 import { takeColumns } from '../../terminal/line.ts'
 import { clusterStateAt, latestVisibleStep, type ReplayCursor, visiblePacketsInFlight } from './replay-cursor.ts'
-import { machinesRunningLearnerCode } from './state-panel.ts'
 
 const NOT_SELECTABLE = { selected: false, letter: null }
 

@@ -1,4 +1,4 @@
-import { type Exercise, LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
+import { type Exercise, machinesRunningLearnerCode } from '../../../course/exercises/exercise.ts'
 import { formatNodeId } from '../../../engine/check/format.ts'
 import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import type { Shape } from '../../../engine/lab/panels/picture.ts'
@@ -35,10 +35,6 @@ const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
 const LAYOUT_SAMPLES = 12
 const ROWS_FOR_TITLE_AND_COUNT = 2
 const MAX_SCREEN_READER_VALUE_LENGTH = 200
-
-/** The judge supplies the other machines' programs. */
-export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
-  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
 
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
   machines[id]?.client ? formatNodeId(id) : id

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { type Exercise, machinesRunningLearnerCode } from '../../../course/exercises/exercise.ts'
 import { replaceUnprintable } from '../../../engine/check/format.ts'
 import { formatWithCommas } from '../../../engine/kernel/format-number.ts'
 import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
@@ -8,10 +8,11 @@ import { formatValueSnapshot } from '../../../exercise/replay/format-snapshot.ts
 import { summaryOfStep } from '../../../exercise/replay/summary-rows.ts'
 import { formatReplayStep, type RecordedPacketBody } from '../../../exercise/run/recording.ts'
 import { textSpanOfLabel } from '../../stage/shapes/label.ts'
-import { blankLine, type Line, line } from '../../terminal/line.ts'
+import { type Line, line } from '../../terminal/line.ts'
 import { wrapAfterPrefix, wrapText } from '../../terminal/wrap-text.ts'
+import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
-import { currentAndPreviousMachineStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
+import { currentAndPreviousMachineStates, machineDisplayName } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
@@ -48,16 +49,17 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
 }
 
 /** The current step in full, because the stage only abbreviates it. */
-export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
-  const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
-  const summary = cursor.showsSummary ? summaryOfStep(step, cursor.nowUs) : null
-  const text = formatReplayStep({ ...step, text: summary?.text ?? step.text })
-  const { inspectProblem: inspectCallbackError } = cursor.replay
-  const parts = [
-    wrapAfterPrefix(line(`${formatUsSpan(step.atUs, summary?.endUs)} `, 'dim'), line(text, 'strong'), columns),
-    step.packetBody === null ? [] : bodyLines(step.packetBody, columns),
-    inspectCallbackError === null ? [] : wrapText(line(inspectCallbackError, 'bad'), columns, columns),
-    stateLines(exercise, cursor, columns),
-  ]
-  return parts.flatMap((part, index) => (index > 0 && part.length > 0 ? [blankLine, ...part] : part))
-})
+export const stepDetailLines = memoizeLast(
+  (exercise: Exercise, cursor: ReplayCursor, columns: number): readonly Line[] => {
+    const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
+    const summary = cursor.showsSummary ? summaryOfStep(step, cursor.nowUs) : null
+    const text = formatReplayStep({ ...step, text: summary?.text ?? step.text })
+    const { inspectProblem: inspectCallbackError } = cursor.replay
+    return joinWithBlankRows([
+      wrapAfterPrefix(line(`${formatUsSpan(step.atUs, summary?.endUs)} `, 'dim'), line(text, 'strong'), columns),
+      step.packetBody === null ? [] : bodyLines(step.packetBody, columns),
+      inspectCallbackError === null ? [] : wrapText(line(inspectCallbackError, 'bad'), columns, columns),
+      stateLines(exercise, cursor, columns),
+    ])
+  },
+)

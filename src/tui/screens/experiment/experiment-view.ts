@@ -173,13 +173,7 @@ export const experimentViewOf = memoizeLast(
 export const nextExperimentViewOf = (
   state: ExperimentState,
   { size, focus }: ScreenContext,
-): { readonly showsMap: boolean; readonly focus: Pane; readonly label: string } | null => {
-  if (!layoutOf(size).isSideBySide)
-    return {
-      showsMap: false,
-      ...(focus === 'prose' ? { focus: 'stage', label: 'picture' } : { focus: 'prose', label: 'words' }),
-    }
-  return picturesOf(state).includes('map')
-    ? null
-    : { showsMap: !state.showsMap, focus, label: state.showsMap ? 'picture' : 'map' }
+): { readonly showsMap: boolean; readonly focus: Pane } | null => {
+  if (!layoutOf(size).isSideBySide) return { showsMap: false, focus: focus === 'prose' ? 'stage' : 'prose' }
+  return picturesOf(state).includes('map') ? null : { showsMap: !state.showsMap, focus }
 }

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { sum } from '../../../engine/kernel/sum.ts'
 import { isIncidentDate } from '../../../incidents/incident.ts'
-import { spaced } from '../../stage/diagram/spaced.ts'
 import { rowsPanel } from '../../stage/rows-panel.ts'
 import { drawPanelStack } from '../../stage/stack.ts'
 import { blankLine, joinColumns, type Line, line, lineWidth } from '../../terminal/line.ts'
@@ -9,7 +8,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapText, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { choiceLines } from '../../widgets/prose/choices.ts'
-import { countUsedRows, joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import { countUsedRows, joinWithBlankRows, packRows } from '../../widgets/prose/line-blocks.ts'
 import { Lines } from '../../widgets/prose/lines.tsx'
 import { withOptionCursor } from '../../widgets/prose/numbered-options.ts'
 import { StyledText } from '../../widgets/prose/styled-text.tsx'
@@ -48,13 +47,7 @@ const tabRowsOf = ({ options = [], chosen }: IncidentPage, context: ScreenContex
     const text = index === chosen ? line(`[${label}]`, 'strong') : line(label)
     return withOptionCursor([[...line(`${index + 1} `, 'key'), ...text]], context)[0] ?? blankLine
   })
-  const rows: Line[] = []
-  for (const tab of tabs) {
-    const longer = spaced([rows.at(-1) ?? blankLine, tab], '  ')
-    if (rows.length > 0 && lineWidth(longer) <= bodyColumnsOf(context.size)) rows[rows.length - 1] = longer
-    else rows.push(tab)
-  }
-  return rows
+  return packRows(tabs, bodyColumnsOf(context.size))
 }
 
 /** The first row goes under the title, if there is a row for it and no long notice needs that. */

@@ -2,7 +2,7 @@ import { formatCount } from '../../../engine/kernel/plural.ts'
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { BranchesShape, BranchRow, BranchRowElement } from '../../../engine/lab/panels/shapes/tree.ts'
 import { Canvas } from '../../terminal/canvas.ts'
-import { type Line, type TextSpan, truncateLine } from '../../terminal/line.ts'
+import { type Line, plainText, type TextSpan, truncateLine } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import type { Panel } from '../panel.ts'
@@ -99,9 +99,7 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
   const columns = fitColumns(branches, canvas.width)
   const xOf = (depth: number): number => columns.reduce((x, column) => x + (column.depth < depth ? column.width : 0), 0)
   const put = (x: number, y: number, span: TextSpan): void => {
-    const text = truncateLine([span], canvas.width, theme)
-      .map(part => part.text)
-      .join('')
+    const text = plainText(truncateLine([span], canvas.width, theme))
     canvas.text(Math.max(0, Math.min(x, canvas.width - stringWidth(text))), y, text, span.style)
   }
   const drawPointer = (x: number, y: number, arrow: string, label: TintedLabel): void => {

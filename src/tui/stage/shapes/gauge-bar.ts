@@ -17,7 +17,7 @@ export const gaugeFillOf = (index: number, unicode: boolean): string => (unicode
 
 /** The amount that fills the whole bar. Never 0, because it is used as a divisor. */
 const scaleOf = ({ parts, max, limit }: Gauge): number => {
-  const total = parts.reduce((total, { amount }) => total + Math.max(0, amount), 0)
+  const total = sum(parts.map(({ amount }) => Math.max(0, amount)))
   return Math.max(max, limit?.amount ?? 0, total) || 1
 }
 

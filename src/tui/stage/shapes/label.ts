@@ -1,5 +1,5 @@
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
-import type { Canvas } from '../../terminal/canvas.ts'
+import { type Canvas, drawLine } from '../../terminal/canvas.ts'
 import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
@@ -14,11 +14,7 @@ export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedLabel): TextSpan
 
 export const drawCentred = (canvas: Canvas, x: number, y: number, width: number, line: Line, theme: Theme): void => {
   const fitted = truncateLine(line, width, theme)
-  let column = Math.max(0, x + ((width - lineWidth(fitted)) >> 1))
-  for (const { text, style } of fitted) {
-    canvas.text(column, y, text, style)
-    column += stringWidth(text)
-  }
+  drawLine(canvas, Math.max(0, x + ((width - lineWidth(fitted)) >> 1)), y, fitted)
 }
 
 /** Centres a label on the top or bottom edge of a box that is `width` wide, between blanks if they fit. */

@@ -49,7 +49,7 @@ const drawPlot = ({ waits, expected, maxUs }: WaitsShape, width: number, rows: n
       canvas.text(LEFT + x, rows - 1 - level, text, TINTS[longest.fate])
     }
   }
-  return [...canvas.lines()]
+  return canvas.lines()
 }
 
 const queueText = ({ queue, longestQueue }: WaitsShape): string =>

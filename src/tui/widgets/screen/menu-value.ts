@@ -12,7 +12,6 @@ type EntryKind =
   | 'system'
   | 'tool'
   | 'glossary'
-  | 'letter'
   | 'shortcut'
 
 /** The value includes the kind, because a route and a track, for example, may share an id. */

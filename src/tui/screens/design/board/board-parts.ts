@@ -11,7 +11,7 @@ import type { SystemShape } from '../../../../engine/lab/panels/shapes/system.ts
 import { blankLine, type Line, line, lineWidth } from '../../../terminal/line.ts'
 import { joinWithBlankRows, takeBlocksThatFit } from '../../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
-import { isPanel, layoutOf } from '../../../widgets/screen/layout.ts'
+import { bodyColumnsOf, isPanel, layoutOf } from '../../../widgets/screen/layout.ts'
 import type { DesignState } from '../design-state.ts'
 import { type Body, drawDiagram, padRows, underHeading, writerFor } from '../page.ts'
 import { drawWeek, minWeekRowsOf } from './week-table.ts'
@@ -58,7 +58,7 @@ const drawHeading = (state: DesignState, { size, theme }: ScreenContext): Line =
     headingWith('', `: ${load}`),
     headingWith('', `: ${load.replace(/ a second$/, '/s')}`),
   ]
-  const fits = (heading: Line): boolean => theme.screenReader || lineWidth(heading) <= size.columns - 2
+  const fits = (heading: Line): boolean => theme.screenReader || lineWidth(heading) <= bodyColumnsOf(size)
   return headings.find(fits) ?? headingWith('The load on ', '')
 }
 

@@ -22,6 +22,7 @@ import { spaced } from '../../../stage/diagram/spaced.ts'
 import { alignLeftAndRight, joinColumns, type Line, line, lineWidth } from '../../../terminal/line.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
+import { bodyColumnsOf } from '../../../widgets/screen/layout.ts'
 import type { DesignState } from '../design-state.ts'
 import { type Body, drawDiagram, padRows, underHeading, writerFor } from '../page.ts'
 import {
@@ -116,9 +117,9 @@ const drawSelection = (state: DesignState, context: ScreenContext): readonly Lin
     totalsWith('Total with   ', total => `: $${total}`, '   '),
     totalsWith('Total  ', total => `: $${total}`, '  '),
   ]
-  const fitting = totals.find(each => context.theme.screenReader || lineWidth(each) <= context.size.columns - 2)
+  const fitting = totals.find(each => context.theme.screenReader || lineWidth(each) <= bodyColumnsOf(context.size))
   const differences = totalsWith('', total => (total === cost ? '' : ` ${formatExtra(total - cost)}`), '  ')
-  const rows = aboutRowsOf(challenge, context.size.columns - 2)
+  const rows = aboutRowsOf(challenge, bodyColumnsOf(context.size))
   return [
     fitting ?? differences,
     ...padRows(paragraph(chosen.about ?? decision.about), context.theme.screenReader ? 0 : rows),
@@ -153,7 +154,7 @@ export const drawDecisionBoard = (state: DesignState, context: ScreenContext): B
       { lines: drawDecisions(state, context, tableRows), width: DECISION_COLUMNS },
       ...(hasWeek ? [{ lines: drawWeek(state, tableRows, theme), width: weekColumnsOf(state) }] : []),
     ]
-    const width = size.columns - 2 - DECISION_COLUMNS - weekColumnsOf(state) - 6
+    const width = bodyColumnsOf(size) - DECISION_COLUMNS - weekColumnsOf(state) - 6
     const hasAside = hasWeek && width >= MIN_ASIDE_COLUMNS
     const table = hasAside
       ? joinColumns([...panes, { lines: drawAside(state, context, width, tableRows), width }], theme, 3)

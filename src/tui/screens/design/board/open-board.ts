@@ -4,6 +4,7 @@ import { STEP_ROWS } from '../../../../design/briefs/open/subject.ts'
 import { blankLine, joinColumns, type Line } from '../../../terminal/line.ts'
 import { joinWithBlankRows } from '../../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
+import { bodyColumnsOf } from '../../../widgets/screen/layout.ts'
 import type { DesignState } from '../design-state.ts'
 import { type Body, padRows, underHeading, writerFor } from '../page.ts'
 import { DIAGRAM_ROWS, drawAside, drawBoardHeading, hasRoomForDiagram, hasRoomForWeek } from './board-parts.ts'
@@ -49,7 +50,7 @@ const drawThreePanes = (state: DesignState, context: ScreenContext, width: numbe
 const drawTwoPanes = (state: DesignState, context: ScreenContext, rows: number): readonly Line[] => {
   const { theme, size } = context
   const hasWeek = hasRoomForWeek(state, context)
-  const width = Math.min(PANE_COLUMNS.max, size.columns - 2 - (hasWeek ? weekColumnsOf(state) + GAP : 0))
+  const width = Math.min(PANE_COLUMNS.max, bodyColumnsOf(size) - (hasWeek ? weekColumnsOf(state) + GAP : 0))
   const list = (state.focus.row === null ? drawSubjectList : drawChangeList)(state, { columns: width, rows }, theme)
   const week = hasWeek ? [{ lines: drawWeek(state, rows, theme), width: weekColumnsOf(state) }] : []
   return padRows(joinColumns([{ lines: list, width }, ...week], theme, GAP), rows)
@@ -58,7 +59,7 @@ const drawTwoPanes = (state: DesignState, context: ScreenContext, rows: number):
 export const drawOpenBoard = (state: DesignState, context: ScreenContext): Body =>
   underHeading(drawBoardHeading(state, context), context, rows => {
     if (context.theme.screenReader) return readBoard(state, context, rows)
-    const columns = context.size.columns - 2
+    const columns = bodyColumnsOf(context.size)
     const width = Math.min(PANE_COLUMNS.max, (columns - weekColumnsOf(state) - 2 * GAP) >> 1)
     const listRows = Math.min(MAX_LIST_ROWS, rows - AMPLE_DIAGRAM_ROWS)
     if (width >= PANE_COLUMNS.min && listRows >= CHANGE_ROWS + 2 + MAX_ABOUT_LENGTH / width)

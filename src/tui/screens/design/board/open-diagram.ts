@@ -6,6 +6,7 @@ import type { SystemShape } from '../../../../engine/lab/panels/shapes/system.ts
 import { hasWholeNames, systemPanel } from '../../../stage/diagram/system/system-panel.ts'
 import { type Line, line } from '../../../terminal/line.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
+import { bodyColumnsOf } from '../../../widgets/screen/layout.ts'
 import type { DesignState } from '../design-state.ts'
 import { drawDiagram, padRows } from '../page.ts'
 import { boardDesignOf, boardSystemOf } from './board-parts.ts'
@@ -23,7 +24,7 @@ const withSelection = (system: SystemShape, entry: ListedSubject): SystemShape =
 }
 
 const isLegible = (system: SystemShape, { size }: ScreenContext, rows: number): boolean => {
-  const view = systemPanel(system).viewAt(size.columns - 2, rows)
+  const view = systemPanel(system).viewAt(bodyColumnsOf(size), rows)
   return view.kind === 'whole' && view.layout.detail.bar > 0 && hasWholeNames(system, view.layout)
 }
 

@@ -10,7 +10,7 @@ import { blankLine, joinColumns, type Line, line, lineWidth } from '../../../ter
 import { joinWithBlankRows } from '../../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
-import { isPanel, layoutOf, PANE_GAP_COLUMNS } from '../../../widgets/screen/layout.ts'
+import { bodyColumnsOf, isPanel, layoutOf, PANE_GAP_COLUMNS } from '../../../widgets/screen/layout.ts'
 import { scrollWindowOf } from '../../../widgets/screen/scroll.ts'
 import { type Body, drawDiagram, padRows, underHeading } from '../page.ts'
 import { type Report, timelineOf } from './report-state.ts'
@@ -37,7 +37,7 @@ const MIN_SEQUENCE_ROWS = 6
 const CHART_SHARE = 0.39
 
 const fullRowsOf = (system: SystemShape, { size }: ScreenContext): number =>
-  systemPanel(system).heightRange(size.columns - 2).max
+  systemPanel(system).heightRange(bodyColumnsOf(size)).max
 
 const findsCause = memoizeWeakly(({ systemAt, momentMs }: DayPictures) => systemAt(momentMs).finding !== undefined)
 
@@ -54,7 +54,7 @@ const chartPicture = (pictures: DayPictures, chart: TimeChartShape, ms: number, 
         return [...panel.describe(theme), ...drawDiagram(system, context, rows), ...(system.finding ? [finding] : [])]
       if (isPanel(layoutOf(size))) {
         const width = Math.floor(CHART_SHARE * size.columns)
-        const diagramColumns = size.columns - 2 - PANE_GAP_COLUMNS - width
+        const diagramColumns = bodyColumnsOf(size) - PANE_GAP_COLUMNS - width
         const room = rows - Number(hasFindings)
         const panes = [
           { lines: systemPanel(system).draw(diagramColumns, room, theme), width: diagramColumns },
@@ -71,11 +71,11 @@ const chartPicture = (pictures: DayPictures, chart: TimeChartShape, ms: number, 
       // The row for the finding is kept at every moment, so that the chart holds still.
       const gap = Number(rows - diagramRows > (hasFindings ? CHART_ROWS.min : CHART_ROWS.ideal + 1))
       const showsFinding =
-        hasFindings && gap > 0 && system.finding !== undefined && lineWidth(finding) <= size.columns - 2
+        hasFindings && gap > 0 && system.finding !== undefined && lineWidth(finding) <= bodyColumnsOf(size)
       const diagram = drawDiagram(system, context, diagramRows + (diagramRows === fullRows && !hasFindings ? gap : 0))
       return [
         ...padRows([...diagram, ...(showsFinding ? [finding] : [])], diagramRows + gap),
-        ...panel.draw(size.columns - 2, Math.min(CHART_ROWS.max, rows - diagramRows - gap), theme),
+        ...panel.draw(bodyColumnsOf(size), Math.min(CHART_ROWS.max, rows - diagramRows - gap), theme),
       ]
     },
   }
@@ -84,7 +84,7 @@ const chartPicture = (pictures: DayPictures, chart: TimeChartShape, ms: number, 
 /** The diagram stands above the sequence if it has been asked for, or if there is room to spare. */
 const sequencePicture = (report: Report, pictures: DayPictures, shownRows: number, context: ScreenContext): Picture => {
   const { size, theme } = context
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const sequence = pictures.request?.sequence ?? { lanes: [], rows: [] }
   const panel = sequencePanel(sequence, { shownRows, scrolledUp: report.scrolledRows })
   const { ideal, max } = resolvedHeightRange(panel, columns)

@@ -1,4 +1,4 @@
-import { allLessons } from '../../../../course/catalogue/course.ts'
+import { findLesson } from '../../../../course/catalogue/course.ts'
 import { mechanismTextsOf } from '../../../../design/explaining/mechanisms.ts'
 import { causesOf, type DayCause } from '../../../../design/pictures/day-pictures.ts'
 import type { Design } from '../../../../design/reading/schema.ts'
@@ -22,7 +22,7 @@ export const lookUpMechanism = (
 ): Pick<Transition, 'notice' | 'effects'> => {
   if (cause === undefined) return { notice: 'This day has not failed, so there is no mechanism to look up.' }
   const { lesson } = mechanismTextsOf(design, cause)
-  if (!allLessons(course).some(({ id }) => id === lesson))
+  if (findLesson(course, lesson) === undefined)
     return { notice: `The lesson is in netsplit's own course: netsplit learn ${lesson}` }
   return { effects: [{ type: 'open-lesson', id: lesson, page: 1, isLookUp: true }] }
 }

@@ -9,6 +9,7 @@ import { formatCount } from '../../../../engine/kernel/plural.ts'
 import { joinColumns, type Line, line } from '../../../terminal/line.ts'
 import { joinWithBlankRows } from '../../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
+import { bodyColumnsOf } from '../../../widgets/screen/layout.ts'
 import { writerFor } from '../page.ts'
 import { markLine, VERDICT_TONES, verdictIf, verdictOf } from '../verdicts.ts'
 import type { Report, ReportedDay } from './report-state.ts'
@@ -124,7 +125,7 @@ export const captionsOf = (report: Report, context: ScreenContext): readonly (re
     writer.wrap([...line(`${name}: `, 'strong'), ...line(`${subject}${text}.`)]),
   ]
   if (context.size.columns < MIN_COLUMNS_FOR_TWO || context.theme.screenReader) return shorter
-  const width = (context.size.columns - 2 - GAP) >> 1
+  const width = (bodyColumnsOf(context.size) - GAP) >> 1
   const half = writerFor(context, width)
   const why = [...drawMechanism(day, cause, half), ...drawLesson(day, cause, half, context)]
   const left = joinWithBlankRows([why, half.paragraph(setting, 'dim')])

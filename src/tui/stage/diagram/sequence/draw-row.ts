@@ -1,9 +1,8 @@
 import type { SequenceArrow, SequenceMark, SequenceRow } from '../../../../engine/lab/panels/shapes/sequence.ts'
-import { Canvas } from '../../../terminal/canvas.ts'
+import { Canvas, drawLine } from '../../../terminal/canvas.ts'
 import { type Line, line, lineWidth } from '../../../terminal/line.ts'
 import type { Style, Theme, Tone } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
-import { drawLine } from '../draw-line.ts'
 import { ARROW_COLUMNS, isLink, isSharedLane } from './lanes.ts'
 
 export type LaneState = 'up' | 'crash' | 'freeze'

@@ -3,7 +3,7 @@ import type { SystemWire } from '../../../../engine/lab/panels/shapes/system.ts'
 import type { Canvas } from '../../../terminal/canvas.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
-import { directionBit, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from '../../directions.ts'
+import { directionMaskAt, HORIZONTAL_MASK, VERTICAL_MASK } from '../../directions.ts'
 import type { Point } from '../../map/free-space.ts'
 import { wireTextOf } from './blueprint.ts'
 import type { DiagramLayout, PlacedWire } from './layout.ts'
@@ -32,11 +32,8 @@ export const wireCellsOf: (layout: DiagramLayout) => readonly WireCell[] = memoi
     for (const [wire, placed] of wires.entries()) {
       const steps = stepsOf(placed)
       for (const [index, step] of steps.entries()) {
-        const [before, after, key] = [steps[index - 1], steps[index + 1], step.y * width + step.x]
-        const mask =
-          before && after
-            ? directionBit(directionOf(step, before)) | directionBit(directionOf(step, after))
-            : HORIZONTAL_MASK
+        const key = step.y * width + step.x
+        const mask = index > 0 && index < steps.length - 1 ? directionMaskAt(steps, index) : HORIZONTAL_MASK
         const cell = cells.get(key)
         if (cell !== undefined && cell.bundle === placed.bundle) {
           cell.mask |= mask
