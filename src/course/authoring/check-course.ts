@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, parse, resolve } from 'node:path'
 import { listBriefFiles } from '../../design/briefs/read-briefs.ts'
+import { type LabEvaluator, resolveLabWithBuiltIns } from '../../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError, catchContentError } from '../../files/content-error.ts'
 import { findFile } from '../../files/list-files.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
@@ -10,16 +11,27 @@ import type { TrackQuestion } from '../catalogue/course-content.ts'
 import { listedChapterIds, listedLessonIds } from '../catalogue/course-file.ts'
 import { readExercises } from '../exercises/read-exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { readCourseFile, readCourseWideContent, readTrackQuizzes } from '../loading/load-course-folder.ts'
+import type { LabFile } from '../lesson/lesson-files.ts'
+import {
+  loadSandboxLabs,
+  readCourseFile,
+  readCourseWideContent,
+  readSandboxLabFiles,
+  readTrackQuizzes,
+} from '../loading/load-course-folder.ts'
+import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import { listRouteFiles, type RouteContext, routeIdOfFile } from '../loading/read-route.ts'
+import type { LabDefinitionWithMigrationReport } from '../migrations/lab/migrate-lab.ts'
+import { removedFeatureErrors } from '../migrations/notices.ts'
 import { validateExplainingPages } from '../quiz/explaining-pages.ts'
 import { readCaseFile } from '../quiz/track-quiz.ts'
 import { caseErrors } from './check-case.ts'
+import { errorsOfAnyLab } from './check-lesson.ts'
 import { routeErrors } from './check-route.ts'
 import { type CourseCheckContext, type CoursePart, coursePart } from './course-part.ts'
 import { lessonPart, readPages } from './lesson-part.ts'
 import { repeatedQuizOptionErrors } from './repeated-options.ts'
-import { sandboxLabsPart } from './sandbox-labs-part.ts'
+import { labWarnings } from './warnings/content-warnings.ts'
 
 /** The lesson is checked even if the course around it does not load, or does not list it yet. */
 const singleLessonPart = (folder: string, context: CourseCheckContext): CoursePart => {
@@ -49,6 +61,29 @@ const lessonForRoute = (lessons: readonly CoursePart[], courseFolder: string, id
   if (!lesson) throw new ContentError({ file: join(courseFolder, id) }, 'a route needs this lesson; correct it first')
   return lesson
 }
+
+const sandboxLabErrors = (
+  definition: LabDefinitionWithMigrationReport,
+  labFile: LabFile,
+  labEvaluator: LabEvaluator,
+): readonly ContentError[] => [
+  ...removedFeatureErrors(labFile.file, definition),
+  ...errorsOfAnyLab(resolveLabWithBuiltIns(definition), labEvaluator).map(
+    ({ path, message }) => new ContentError(parseAndMigrateLabYaml(labFile).yaml.locate(path), message),
+  ),
+]
+
+const sandboxLabsPart = (folder: string, { labEvaluator, bundled }: CourseCheckContext): CoursePart => ({
+  ...coursePart('labs', () => {
+    const labs = loadSandboxLabs(folder, labEvaluator, { bundled })
+    const files = readSandboxLabFiles(folder, bundled)
+    return {
+      errors: labs.flatMap(({ lab }, index) => sandboxLabErrors(lab, files[index]!, labEvaluator)),
+      warnings: labs.flatMap(({ lab }, index) => labWarnings(lab, files[index]!)),
+    }
+  }),
+  labFiles: () => readSandboxLabFiles(folder, bundled),
+})
 
 const wholeCourseParts = (folder: string, context: CourseCheckContext): readonly CoursePart[] => {
   const course = readCourseFile(folder)

@@ -12,7 +12,7 @@ import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
 import { rejectDetachedSettings } from '../lesson/parse-pages.ts'
 import { puzzlePageOf } from '../lesson/puzzle-page.ts'
-import { pageOfGoal } from '../lesson/tasks-in-use.ts'
+import { goalIdsInUse, pageOfGoal, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
@@ -20,7 +20,6 @@ import { removedFeatureErrors } from '../migrations/notices.ts'
 import { mayKeepUnusedTasks } from '../migrations/retired-file.ts'
 import { errorsForBypassableGoals } from './bypassable-goals.ts'
 import { whatIfErrors } from './check-what-ifs.ts'
-import { misplacedTaskErrors } from './misplaced-tasks.ts'
 import { missingExpectErrors, mistypedPlaceholderErrors } from './placeholder-errors.ts'
 import { repeatedLabOptionErrors, repeatedQuizOptionErrors, repeatsIn } from './repeated-options.ts'
 import { sharedNameErrors } from './shared-names.ts'
@@ -46,6 +45,27 @@ export interface LessonUiChecks {
     readonly labPath?: DefinitionPath | undefined
   }[]
 }
+
+const TASK_LISTS = [
+  { list: 'goals', idsInUse: goalIdsInUse, uses: 'sets the goal', setting: 'goal' },
+  { list: 'predictions', idsInUse: predictionIdsInUse, uses: 'asks for the prediction', setting: 'predict' },
+] as const
+
+/** The tasks in `lab.yaml` that the lesson does not use, and those in `retired.yaml` that it does. */
+const misplacedTaskErrors = (lesson: Lesson): readonly LabError[] =>
+  TASK_LISTS.flatMap(({ list, idsInUse, uses, setting }) =>
+    (lesson.lab[list] ?? []).flatMap(({ id }, index) => {
+      const error = (message: string): LabError => new LabError([list, index], message)
+      // The prediction of a retired question may be in either file.
+      if (lesson.lab.retiredIds?.[list].includes(id))
+        return idsInUse({ ...lesson, quiz: lesson.quiz.filter(({ retired }) => !retired) }).includes(id)
+          ? error(`the lesson still ${uses} ${id}; move it to lab.yaml.`)
+          : []
+      return idsInUse(lesson).includes(id)
+        ? []
+        : error(`no page ${uses} ${id}; write "${setting}: ${id}" below the title of one, or move it to retired.yaml.`)
+    }),
+  )
 
 /**
  * Can be slow, because it simulates the goals' solutions, the predictions, the puzzle and the claims. Throws

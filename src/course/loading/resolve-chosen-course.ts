@@ -3,10 +3,11 @@ import { fieldsOf } from '../../engine/kernel/fields-of.ts'
 import { createLabEvaluator } from '../../engine/lab/tasks/lab-evaluator.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { allChapters, allLessons, findLessonOrChapter } from '../catalogue/course.ts'
+import { allChapters, allLessons, findLessonOrChapter, tracksAndChapterGroups } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { exerciseDefinitionFolders } from '../exercises/read-exercise.ts'
 import { splitFrontMatter } from '../lesson/front-matter.ts'
+import type { Lesson } from '../lesson/lesson.ts'
 import { formerOf } from '../migrations/former-course.ts'
 import { formerCourseOf } from '../migrations/former-course-of.ts'
 import { explainingPagesOf } from '../quiz/explaining-pages.ts'
@@ -19,7 +20,6 @@ import {
 } from '../workshop/chosen-course.ts'
 import { splitOffSelectionSuffix } from '../workshop/split-selection.ts'
 import { standInCasesOf } from '../workshop/stand-in-cases.ts'
-import { courseOfStory } from '../workshop/story-course.ts'
 import { quoteIfSpaced, readWorkshop } from '../workshop/workshop-file.ts'
 import {
   loadCourseFolder,
@@ -63,6 +63,26 @@ const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
 export const pathOfCourseArgument = (argument: string): string => {
   const { base } = splitOffSelectionSuffix(argument)
   return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base
+}
+
+/** `lessons` are the story's stops. The first exercise that it suggests can follow them, if the leader asks. */
+const courseOfStory = (story: Route, lessons: readonly Lesson[], course: Course): ChosenCourse => {
+  const { title, stops, questions, next } = story
+  const exercises = [...next, ...stops.flatMap(({ practice }) => practice)]
+    .flatMap(({ kind, id }) => course.index.exercises.filter(exercise => kind === 'exercise' && exercise.id === id))
+    .slice(0, 1)
+    .map(exercise => ({ ...exercise, after: stops.at(-1)!.lesson }))
+  const chapterGroups = tracksAndChapterGroups(course.index).flatMap(group => {
+    const questionIds = questions.flatMap(({ ownerId, questionId }) => (ownerId === group.id ? questionId : []))
+    return questionIds.length === 0 ? [] : { ...group, questionIds, lessons: [] }
+  })
+  const index = { ...course.index, story, exercises, chapterGroups }
+  return {
+    ...courseWithOnlyLessons({ ...course, index }, title, lessons),
+    title,
+    hasFixedSequence: true,
+    listedExercises: [],
+  }
 }
 
 /**

@@ -1,13 +1,23 @@
 import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import { isAwaitingReply } from '../../engine/kernel/operation.ts'
 import { mapInSlices, type Sliced } from '../../engine/kernel/sliced.ts'
 import type { Lab } from '../../engine/lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../engine/lab/definition/lab-spec.ts'
 import type { Goal } from '../../engine/lab/definition/tasks.ts'
+import { mentionsEnd } from '../../engine/lab/language/condition.ts'
+import { parseKnobsAndScript } from '../../engine/lab/language/script-text.ts'
 import { startTrialInSlices } from '../../engine/lab/tasks/trial.ts'
 import { controlsOf, type PageControls } from '../../engine/player/controls.ts'
 import { goalsOf } from '../../engine/player/direction.ts'
 import { showResult } from '../../engine/player/playback.ts'
-import { createStageRun, type StageRun, withDirection } from '../../engine/player/stage-run.ts'
+import { seekToCondition } from '../../engine/player/seek-to-condition.ts'
+import {
+  createStageRun,
+  createStageRunInSlices,
+  type StageRun,
+  stageRunWithSession,
+  withDirection,
+} from '../../engine/player/stage-run.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { questionsOnPage } from '../lesson/main-path.ts'
 import { operatesMachine } from '../lesson/operates-machine.ts'
@@ -20,7 +30,6 @@ import { currentPageOf, type PagePosition, pageAt } from './page-position.ts'
 import { createAnswerRun, createQuestionRun, rightOptionIndexOf } from './prediction-run.ts'
 import { describeRelevantKnobs } from './prediction-setup.ts'
 import { createPuzzleRun } from './puzzle-run.ts'
-import { createScriptedRun } from './scripted-run.ts'
 import { type ResolvedTask, resolveTask } from './task.ts'
 
 /** A page as it opens, before the learner has done anything on it. */
@@ -55,6 +64,36 @@ const opensWithResult = ({ direction, session }: StageRun, page: Page): boolean 
       ([name, value]) => session.settings[name] !== value,
     ),
   )
+
+/** A guess at whether the run is still writing its initial data, which the learner need not see. */
+const isWritingInitialData = ({ script, session }: StageRun): boolean =>
+  script.length > 0 &&
+  session.history.some(isAwaitingReply) &&
+  script.every(
+    ({ do: command, when }) =>
+      command.verb === 'request' && command.kind === 'write' && when.type === 'at' && when.atUs === 0,
+  )
+
+const initialDataWrittenAtUs = ({ session }: StageRun): number =>
+  session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isAwaitingReply) }).nowUs
+
+/** A page's run has no end, unless one of its `goals` waits for that. */
+function* createScriptedRun(page: Page, lab: Lab, goals: readonly Goal[]): Sliced<StageRun> {
+  const waiting = goals.find(({ when, takesFaults }) => !takesFaults && mentionsEnd(when))
+  const setup = {
+    ...parseKnobsAndScript(page.startScript ?? '', lab.names),
+    ...(waiting && { untilUs: waiting.solution.untilUs }),
+  }
+  const run = yield* createStageRunInSlices(lab, setup, page.showsBackgroundTraffic)
+  if (page.jumpToCondition === null)
+    return isWritingInitialData(run)
+      ? yield* createStageRunInSlices(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(run))
+      : run
+  return stageRunWithSession(
+    run,
+    (yield* seekToCondition(run.session, page.jumpToCondition)) ?? (yield* run.session.advanceInSlices(lab.untilUs)),
+  )
+}
 
 function* startOrContinueRun(unopened: OpenedPage, goals: readonly Goal[], before: StageRun | null): Sliced<StageRun> {
   const { lesson, lab } = unopened

@@ -1,5 +1,6 @@
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { MachineRuntime } from '../code/supplied/realm-host.ts'
+import { InspectProblem } from '../replay/variable-inspector.ts'
 import type { MachineDisk } from '../run/machine/disk.ts'
 import { type MachineProcess, SerializedJson } from '../run/machine/machine-process.ts'
 import type { MachineMessaging } from '../run/machine/messaging.ts'
@@ -8,8 +9,7 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { ExerciseRecorder } from '../run/recorder.ts'
 import type { ExerciseSimulation } from '../run/simulation.ts'
 import type { PythonSolution } from './python-solution.ts'
-import { PythonState } from './python-state.ts'
-import type { EffectKind, EffectValues, EventRequest, PythonEvent } from './wire-format.ts'
+import type { EffectKind, EffectValues, EventRequest, PublishedState, PythonEvent } from './wire-format.ts'
 
 interface MachineParts {
   readonly machineProcess: MachineProcess
@@ -32,6 +32,32 @@ type EffectHandlers = { readonly [Kind in EffectKind]: (...values: EffectValues[
 
 const applyEffect = <Kind extends EffectKind>(handlers: EffectHandlers, kind: Kind, values: EffectValues[Kind]): void =>
   void handlers[kind](...values)
+
+/** Undoes the tags of runtime/snapshot.py. A replay shows an object with a string tag as that text. */
+const revive = (_: string, value: unknown): unknown => {
+  if (typeof value !== 'object' || value === null) return value
+  if ('[set]' in value && Array.isArray(value['[set]'])) return new Set(value['[set]'])
+  if ('[map]' in value && Array.isArray(value['[map]'])) return new Map(value['[map]'])
+  return '[text]' in value ? { [Symbol.toStringTag]: value['[text]'] } : value
+}
+
+/** What a Python machine has last exposed through `machine.inspect`. */
+class PythonState {
+  published: PublishedState = {}
+  /** An unchanged variable stays the same object, which lets a judge skip a log that it has already checked. */
+  readonly #parsed = new Map<string, { readonly json: string; readonly value: unknown }>()
+
+  readonly read = (): unknown => {
+    if (typeof this.published === 'string') throw new InspectProblem(sanitizeAndTruncate(this.published))
+    return Object.fromEntries(Object.entries(this.published).map(([name, json]) => [name, this.#parse(name, json)]))
+  }
+
+  #parse(name: string, json: string): unknown {
+    if (this.#parsed.get(name)?.json !== json)
+      this.#parsed.set(name, { json, value: JSON.parse(json, json.includes('{"[') ? revive : undefined) })
+    return this.#parsed.get(name)?.value
+  }
+}
 
 const createEffectHandlers = (solution: PythonSolution, parts: MachineParts, deliver: Deliver): EffectHandlers => {
   const { machineProcess, simulation, messaging, timers, disk, runtime, recorder } = parts

@@ -1,3 +1,4 @@
+import type { ExplainingPage } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { pagesToPassOver } from '../../course/learner/route-progress.ts'
 import { withTieShown } from '../../course/learner/tie.ts'
@@ -7,6 +8,7 @@ import { currentPageOf, indexOfFirstAnswer } from '../../course/play/page-positi
 import { findRoute, lessonOnRoute, pageIndexInRoute, pagesOfRoute } from '../../course/route/route.ts'
 import { quizAfterLesson } from '../../course/workshop/closing-quiz.ts'
 import { CASES_TOPIC, caseAfterLesson, casesFrom } from '../../course/workshop/stand-in-cases.ts'
+import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { ExerciseTransition } from '../screens/exercise/exercise-keys.ts'
 import { showsLessonEnd } from '../screens/home/lesson-end.ts'
 import { lessonToOpenAfter } from '../screens/home/next-lesson.ts'
@@ -14,7 +16,7 @@ import { type ListAfterLesson, listAfterLesson } from '../screens/home/next-step
 import { exerciseOffersOf } from '../screens/lesson/exercise-offer.ts'
 import type { LessonScreenTransition } from '../screens/lesson/lesson-keys.ts'
 import { type LessonState, pageIndexToResume } from '../screens/lesson/lesson-state.ts'
-import { openPage } from '../screens/lesson/open-page.ts'
+import { finishOpening, openPage } from '../screens/lesson/open-page.ts'
 import { resumeLessonQuiz } from '../screens/lesson/resume-quiz.ts'
 import { progressEventForCurrentPage } from '../screens/lesson/turn-page.ts'
 import { findTrackToRecap } from '../screens/review/track-recap.ts'
@@ -22,6 +24,7 @@ import { menuValueOfFirstRoute } from '../screens/route/route-entries.ts'
 import { indexOfEntry, routeListOf } from '../screens/route/route-list.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../screens/workshop/plan-order.ts'
 import { withSavedVote } from '../screens/workshop/vote.ts'
+import { requiredUnlockCode } from '../screens/workshop/workshop.ts'
 import type { PressedKey } from '../widgets/keymap.ts'
 import { effectToContinueLesson } from '../widgets/screen/continue-lesson.ts'
 import type { LessonRequest } from '../widgets/screen/effect.ts'
@@ -38,7 +41,6 @@ import {
   withWorkshopChanges,
 } from './model.ts'
 import { openGroupQuiz, openIncident, openQuiz } from './open.ts'
-import { openExplanation } from './open-explanation.ts'
 import { openRoutePage } from './open-route.ts'
 import { openRouteList } from './route-list-transitions.ts'
 import { openAfterStop, openPreviousRoutePage } from './route-transitions.ts'
@@ -184,6 +186,19 @@ const withPresentPageId = (
   route?.id !== null || lesson.pages.some(({ id }) => id === route.page)
     ? route
     : { id: null, page: lesson.pages[pageIndexToResume(lesson, progress)]!.id }
+
+/** Opens the page even if a workshop's plan skips it, because no other page would explain the answer. */
+const openExplanation = (model: AppModel, lesson: Lesson, lab: Lab, { id, isUnderMore }: ExplainingPage): AppModel => {
+  const pages = lesson.pages.map(page => (page.skipped ? { ...page, skipped: false } : page))
+  const index = pages.findIndex(page => page.id === id)
+  const lookedUp: Lesson = { ...lesson, pages, isLookUp: true, pageShownSolved: id }
+  const state = openPage(lookedUp, lab, Math.max(0, index), model.progress, 'solved')
+  if (!isUnderMore || requiredUnlockCode(state, model.workshop) !== null)
+    return { ...pushScreen(model, { kind: 'lesson', state }), notice: 'Esc leads back to your mistakes.' }
+  // The page is simulated at once, because "More" draws its picture and a covered page gets no ticks.
+  const opened = pushScreen(model, { kind: 'lesson', state: finishOpening(state, model.progress).state })
+  return pushScreen(opened, { kind: 'more', highlighted: '', openText: 'further-reading' })
+}
 
 /** If `shouldShow` is false, the lesson is only stored in `lastLesson`, for the home screen's preview. */
 export const onLessonLoaded = (model: AppModel, loaded: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {

@@ -1,10 +1,24 @@
 // This file finds likely mistakes in content. A warning does not change the exit code of `lesson check`.
 
 import { parseDocument, visit } from 'yaml'
+import { joinWithOr } from '../../../engine/kernel/join-words.ts'
+import type { RunError } from '../../../engine/kernel/run-error.ts'
+import { runToCompletion } from '../../../engine/kernel/sliced.ts'
+import type { Lab } from '../../../engine/lab/definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../../engine/lab/definition/lab-error.ts'
 import type { LabDefinition } from '../../../engine/lab/definition/lab-schema.ts'
+import { possibleProtocols } from '../../../engine/lab/definition/possible-protocols.ts'
+import { parseStaticNodeSet } from '../../../engine/lab/definition/resolve-nodes.ts'
+import type { ScheduledCommand } from '../../../engine/lab/language/command.ts'
+import { formatCommand } from '../../../engine/lab/language/command-text.ts'
 import { parseKnobsAndScript } from '../../../engine/lab/language/script-text.ts'
+import { findMismatch, findPossibleMismatch } from '../../../engine/lab/run/mismatches.ts'
+import type { RunInputs } from '../../../engine/lab/run/run-state.ts'
+import { RunView } from '../../../engine/lab/run/run-view.ts'
+import { createRun } from '../../../engine/lab/runner/create-run.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
+import { seekToCondition } from '../../../engine/player/seek-to-condition.ts'
+import { createStageRun } from '../../../engine/player/stage-run.ts'
 import { ContentError } from '../../../files/content-error.ts'
 import type { GlossaryEntry } from '../../glossary/glossary.ts'
 import { LOOSE_CLAIM_PLACEHOLDER } from '../../lesson/claim-placeholders.ts'
@@ -14,22 +28,20 @@ import type { Lesson } from '../../lesson/lesson.ts'
 import type { LabFile, LessonFiles } from '../../lesson/lesson-files.ts'
 import { describeRawMarkdown, markdownSlipWarnings } from '../../lesson/markdown-slips.ts'
 import type { Page } from '../../lesson/page.ts'
+import { pageOfGoal } from '../../lesson/tasks-in-use.ts'
 import { isFullWidthPage } from '../../lesson/to-remember-page.ts'
 import { parseAndMigrateLabYaml } from '../../loading/load-lab.ts'
 import { archivedBaseWarnings } from '../../migrations/notices.ts'
 import { misjudgedAttemptWarnings, missingRequestWarnings } from '../check-what-ifs.ts'
 import { emptyTextWarnings } from './empty-texts.ts'
-import { findMismatchByRunning } from './mismatch-warning.ts'
-import { whyMomentIsMissing } from './missing-moment.ts'
 import { conditionNamesIn, factLabelsIn, runtimeNameReferencesIn } from './name-references.ts'
 import { whyPagesQuestionCanBeCut } from './question-position.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
-import { ttlPanelWarnings } from './ttl-panel-warnings.ts'
+import { observeRun, trialRunsOf } from './trial-runs.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { unknownNodeWarnings } from './unknown-nodes.ts'
 import { unmetPrerequisiteWarnings } from './unmet-prerequisites.ts'
 import { wordingSlipWarnings } from './wording-slips.ts'
-import { wrongAttemptWarnings } from './wrong-attempt-warnings.ts'
 
 const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
   new ContentError(at, `warning: ${sentence}`)
@@ -56,6 +68,59 @@ const shadowedPeopleWarnings = ({ handsOn }: LabDefinition): readonly LabError[]
       ? warn(`an earlier entry is for the page ${page} too, and only the first applies; join their keys.`)
       : []
   })
+
+/** Finds a node that sends to one that ignores its protocol. Throws RunError if such a message ends a run. */
+const findMismatchByRunning = (lab: Lab, extraRuns: readonly RunInputs[]): RunError | undefined => {
+  const runs = trialRunsOf(lab, extraRuns)
+  if (!runs.some(inputs => findPossibleMismatch(new RunView(createRun(lab, inputs))))) return undefined
+  let found: RunError | undefined
+  const observe = (run: RunView): void => {
+    if (run.ended) found ??= findMismatch(run)
+  }
+  for (const inputs of runs) observeRun(lab, inputs, { observe, isDone: () => false })
+  return found
+}
+
+const textsOf = (commands: readonly ScheduledCommand[]): readonly string[] => commands.map(one => formatCommand(one.do))
+
+/** A wrong attempt that leaves out its page's `start:` fails for that reason alone, and so proves nothing. */
+const wrongAttemptWarnings = (lab: Lab, pages: readonly Page[]): readonly LabError[] =>
+  lab.goals.flatMap(({ id, solution, wrongAttempts }, goalIndex) => {
+    const start = pageOfGoal(pages, id)?.startScript
+    if (!start) return []
+    const solved = textsOf(solution.commands)
+    const needed = textsOf(parseKnobsAndScript(start, lab.names).commands ?? []).filter(text => solved.includes(text))
+    return wrongAttempts.flatMap(({ commands }, index) =>
+      needed.every(text => textsOf(commands).includes(text))
+        ? []
+        : new LabError(
+            ['goals', goalIndex, 'wrong', index],
+            `no learner can make this attempt, because it leaves out the page's "start: ${start}"; repeat that in it.`,
+          ),
+    )
+  })
+
+const PROTOCOLS_WITH_TTL_ENTRIES = ['cache', 'name-registry', 'locator']
+
+/** Warns of a `ttl` panel, or a row of one, that would stay empty because its nodes report no entries. */
+const ttlPanelWarnings = (lab: Lab): readonly LabError[] => {
+  const holders = lab.nodes
+    .filter(({ role }) => possibleProtocols(lab, role).some(({ name }) => PROTOCOLS_WITH_TTL_ENTRIES.includes(name)))
+    .map(({ id }) => id)
+  const reads = `a ttl panel reads only ${joinWithOr(PROTOCOLS_WITH_TTL_ENTRIES.map(name => `a ${name}`))}`
+  return [...lab.panels].flatMap(([name, panel]) => {
+    if (panel.kind !== 'ttl') return []
+    if (panel.rows === undefined && holders.length === 0)
+      return new LabError(['panels', name], `${reads}, and this lab has none; choose another kind.`)
+    return (panel.rows ?? []).flatMap(({ at }, index) => {
+      const path = ['panels', name, 'rows', index, 'at']
+      const node = parseStaticNodeSet(at, lab.names, path).find(id => !holders.includes(id))
+      return node
+        ? new LabError(path, `${reads}, and ${node} runs another protocol; name another node, or choose another kind.`)
+        : []
+    })
+  })
+}
 
 /** Can be slow, because it simulates the lab. With `lesson`, the names in the pages' settings are checked too. */
 export const labWarnings = (
@@ -158,6 +223,22 @@ const placeholderWarnings = (
   return [frontMatter, lab, quiz, ...(puzzle ? [puzzle] : [])].flatMap(({ file, text }) =>
     findPlaceholdersInYaml(text, claimIds).map(({ typed, line }) => warning({ file, line }, `${typed} ${problem}`)),
   )
+}
+
+/** Says why the page does not open at the moment that its `at:` names. Undefined if it does, or names none. */
+const whyMomentIsMissing = (page: Page, lab: Lab): string | undefined => {
+  const { task, jumpToCondition, startScript, showList } = page
+  if (jumpToCondition === null) return undefined
+  if (task.kind === 'predict')
+    return showList.includes('logs')
+      ? undefined
+      : 'the picture of a prediction ignores "at:"; move it to the answer page'
+  // With keys, the moment may come only after a switch or a move.
+  if (task.kind === 'answer' || startScript === null || page.offeredKeys.length > 0) return undefined
+  const { session } = createStageRun(lab, parseKnobsAndScript(startScript, lab.names))
+  return runToCompletion(seekToCondition(session, jumpToCondition)) === null
+    ? `"at: ${jumpToCondition}" never holds in the run of "start:", so the page may open slowly; correct it, or remove it`
+    : undefined
 }
 
 /** Can be slow, because it simulates the labs. */

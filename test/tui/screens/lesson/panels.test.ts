@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { validateShownPanels } from '../../../../src/course/lesson/assemble-lesson.ts'
 import type { Lesson } from '../../../../src/course/lesson/lesson.ts'
-import { validateShownPanels } from '../../../../src/course/lesson/shown-panels.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
 import { findPageProblems } from '../../../../src/tui/screens/lesson/check/page-problems.ts'
 import type { Size } from '../../../../src/tui/terminal/size.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../../../src/cli/commands/learn.ts'
-import { recommendationsOf } from '../../../../src/cli/commands/progress/recommendations.ts'
+import { recommendationsOf } from '../../../../src/cli/commands/progress/progress-report.ts'
 import { EVENT_VERSIONS } from '../../../../src/course/events/progress-event.ts'
 import { foldProgress, lessonProgress } from '../../../../src/course/learner/progress.ts'
 import { resolveChosenCourse } from '../../../../src/course/loading/resolve-chosen-course.ts'

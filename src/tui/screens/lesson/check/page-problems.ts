@@ -13,7 +13,10 @@ import { parseCondition } from '../../../../engine/lab/language/condition-text.t
 import { replayUntilCondition } from '../../../../engine/lab/tasks/replay-until-condition.ts'
 import { workloadEndUsOf } from '../../../../engine/player/forecast.ts'
 import type { StageRun } from '../../../../engine/player/stage-run.ts'
-import { nodesWithOverlongCardText } from '../../../stage/stage.ts'
+import { boxesOverlap } from '../../../stage/map/free-space.ts'
+import { buildMapViewOfRun } from '../../../stage/map/map-of-run.ts'
+import { layOutMap } from '../../../stage/map/place-cards.ts'
+import { layOutStage, nodesWithOverlongCardText } from '../../../stage/stage.ts'
 import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../../../widgets/screen/layout.ts'
@@ -28,7 +31,6 @@ import { countExplanationRows } from '../tasks/puzzle-lines.ts'
 import { hasRoomInAttack } from './check-attack.ts'
 import { findExperimentErrors } from './check-experiment.ts'
 import { findMachineProblems } from './check-machine.ts'
-import { findOverlappingCards } from './check-map.ts'
 import { findStageProblems } from './check-stage.ts'
 
 export interface PageProblem {
@@ -88,6 +90,30 @@ export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages)
         ),
       )
   })
+}
+
+/** The first page on which cards of the map cover each other at 80x24. */
+const findOverlappingCards = (
+  lesson: Lesson,
+  lab: Lab,
+): readonly { readonly page: Page; readonly problem: string }[] => {
+  const width = PICTURE_LAYOUT.stageColumns
+  for (const [index, page] of lesson.pages.entries()) {
+    const { showList } = page
+    if (page.skipped || !showsRun(page) || !showList.includes('map')) continue
+    const { run } = initialLessonStateAt(lesson, lab, index, foldProgress([]), null)
+    const map = layOutStage(run, PICTURE_LAYOUT, { showList }).find(({ panel }) => panel.section === 'map')
+    if (map === undefined) continue
+    // A map that needs more rows than the stage has gets them, and scrolls.
+    const height = Math.max(map.height, map.panel.heightRange(width).min)
+    const boxes = [...layOutMap(buildMapViewOfRun(run, undefined, showList), { width, height }).cards.values()]
+    const count = boxes.filter(box => boxes.some(other => other !== box && boxesOverlap(box, other))).length
+    if (count > 0)
+      return [
+        { page, problem: `at 80x24, ${count} cards of the map overlap; use fewer machines, or show a panel instead` },
+      ]
+  }
+  return []
 }
 
 export const findPageWarnings = (lesson: Lesson, lab: Lab): readonly PageProblem[] => [
