@@ -164,7 +164,7 @@ it('the result names the actions and the harm of one and the same best way', () 
   const trial = open('17')
   for (const step of ['roll-back setting', 'add-machines', 'start']) act(trial, step)
   expect(nameTheCause(trial).events.at(-1).result).toMatch(/3 actions \(best known 2\)\nharm 286 \(best known 291\)/)
-  expect(trial.press('enter enter enter').words).toMatch(/There was a shorter way .* best known way is 291/)
+  expect(trial.press('enter enter enter').words).toMatch(/There was a shorter way .* best known way, it is 291/)
 })
 
 it('a saved attempt is resumed up to a step that is not on offer', () => {
