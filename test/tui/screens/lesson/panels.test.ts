@@ -108,3 +108,10 @@ test('the sandbox shows the first live panel, and a click on the map selects a m
   trial.send({ type: 'click', row, column: trial.rows[row]!.indexOf('n1') })
   expect(trial.sandbox.selection).toEqual({ type: 'node', node: 'n1' })
 })
+
+test.each([18, 19, 20, 22, 24, 40])('at 60x%i, the map under a prediction is whole or left out', rows => {
+  const trial = new Trial(bundledCourse, { columns: 60, rows }).openPage('base/tunable-consistency', 'others-may-count')
+  const cards = trial.play().rows.join('\n').match(/╭/g) ?? []
+  if (rows === 40) expect(cards.length).toBeGreaterThanOrEqual(4)
+  else expect(cards).toHaveLength(0)
+})
