@@ -35,7 +35,6 @@ export const CHARTS = {
     title: 'latency, 99th percentile',
     fromMs: 0,
     intervalMs: 1000,
-    clockAtZeroS: 14 * 3600,
     series: {
       kind: 'values',
       unit: 'ms',

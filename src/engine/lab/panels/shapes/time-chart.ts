@@ -32,8 +32,6 @@ export interface TimeChartShape {
   readonly faults?: readonly { readonly fromMs: number; readonly toMs: number; readonly label: string }[] | undefined
   readonly changes?: readonly { readonly atMs: number; readonly label: string }[] | undefined
   readonly cursorMs?: number | undefined
-  /** The time of day at 0 ms, in seconds after midnight. With it, times read `14:02:10` instead of `4.2 s`. */
-  readonly clockAtZeroS?: number | undefined
 }
 
 /** Charts of one row each, above the time axis that they share. */

@@ -1,10 +1,11 @@
+import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
 import type { TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 import { Canvas } from '../../../terminal/canvas.ts'
 import { type Line, line, plainText, truncateLine } from '../../../terminal/line.ts'
 import type { Theme, Tone } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { FreeSpace, oneRowBox, type Point } from '../../map/free-space.ts'
-import { cursorIntervalOf, endMsOf, formatTime } from './readings.ts'
+import { cursorIntervalOf, endMsOf } from './readings.ts'
 
 /** The columns of what is marked on the axis. What lies outside the chart is left out, or clipped to it. */
 export interface AxisMarks {
@@ -41,11 +42,7 @@ const MIN_TICK_DISTANCE = 13
 
 const ticksOf = (shape: TimeChartShape, plotWidth: number): readonly number[] => {
   const [fromMs, endMs] = [shape.fromMs, endMsOf(shape)]
-  const stepS = TICK_STEPS_S.find(
-    step =>
-      (step >= 1 || shape.clockAtZeroS === undefined) &&
-      (1000 * step * plotWidth) / (endMs - fromMs) >= MIN_TICK_DISTANCE,
-  )
+  const stepS = TICK_STEPS_S.find(step => (1000 * step * plotWidth) / (endMs - fromMs) >= MIN_TICK_DISTANCE)
   if (stepS === undefined) return []
   const [stepMs, first] = [1000 * stepS, Math.floor(fromMs / (1000 * stepS)) + 1]
   return Array.from({ length: Math.max(0, Math.ceil(endMs / stepMs) - first) }, (_, index) => (first + index) * stepMs)
@@ -78,7 +75,7 @@ export const drawAxis = (
     mark(from, 0, from === to ? '┃' : '┣', 'highlight')
   }
   for (const { x } of marks.changes) mark(x, 0, '◆', 'magenta')
-  const [start, end] = [`${formatTime(shape, shape.fromMs)} `, ` ${formatTime(shape, endMsOf(shape))}`]
+  const [start, end] = [`${formatTrimmedSeconds(shape.fromMs)} `, ` ${formatTrimmedSeconds(endMsOf(shape))}`]
   put(start, 'dim', [{ x: rows > 1 ? left : Math.max(0, left - start.length), y: last }])
   // A name has to touch its period, or it would seem to belong to something else.
   for (const { from, to, label } of marks.faults)
@@ -116,7 +113,7 @@ export const drawAxis = (
       ])
   }
   for (const ms of rows > 1 ? ticksOf(shape, width - left) : []) {
-    const [x, text] = [marks.columnAt(ms), ` ${formatTime(shape, ms)} `]
+    const [x, text] = [marks.columnAt(ms), ` ${formatTrimmedSeconds(ms)} `]
     const isShown = put(text, 'dim', [{ x: x - (text.length >> 1), y: last }])
     if (isShown && !marks.faults.some(({ from, to }) => from <= x && x <= to)) put('┬', 'dim', [{ x, y: 0 }])
   }

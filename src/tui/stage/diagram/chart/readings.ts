@@ -1,5 +1,4 @@
 import { sum } from '../../../../engine/kernel/sum.ts'
-import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
 import { formatQuantity } from '../../../../engine/lab/panels/format-quantity.ts'
 import { type ChartOutcome, OUTCOMES, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 
@@ -32,10 +31,3 @@ export const nameOfOutcome = ({ series }: TimeChartShape, outcome: ChartOutcome)
 
 export const titleOf = ({ title, series }: TimeChartShape): string =>
   series.kind === 'outcomes' || series.unit === 'perSecond' ? `${title} a second` : title
-
-export const formatTime = ({ clockAtZeroS }: TimeChartShape, ms: number): string => {
-  if (clockAtZeroS === undefined) return formatTrimmedSeconds(ms)
-  const seconds = Math.floor(clockAtZeroS + ms / 1000)
-  const fields = [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, seconds % 60]
-  return fields.map(field => `${field}`.padStart(2, '0')).join(':')
-}

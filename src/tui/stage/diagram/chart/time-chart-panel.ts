@@ -1,3 +1,4 @@
+import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
 import { OUTCOMES, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 import { Canvas } from '../../../terminal/canvas.ts'
 import { verticalBarGlyphs } from '../../../terminal/glyphs.ts'
@@ -12,7 +13,6 @@ import {
   type BarLayers,
   cursorIntervalOf,
   endMsOf,
-  formatTime,
   formatValue,
   nameOfOutcome,
   readingsOf,
@@ -48,7 +48,7 @@ const legendOf = (
 
 /** Of the longest heading that any moment needs, so that the plot holds still while the cursor moves. */
 const headingWidthOf = (shape: TimeChartShape, readings: readonly BarLayers[], theme: Theme): number => {
-  const moment = line(`▲ ${formatTime(shape, Math.floor(endMsOf(shape) / 1000) * 1000 + 990)}`)
+  const moment = line(`▲ ${formatTrimmedSeconds(Math.floor(endMsOf(shape) / 1000) * 1000 + 990)}`)
   const legends =
     shape.cursorMs === undefined
       ? [legendOf(shape, readings, undefined, theme)]
@@ -65,7 +65,7 @@ const headingOf = (
   theme: Theme,
 ): Line => {
   const reading = readings[cursorIntervalOf(shape) ?? -1]
-  const moment = reading === undefined ? [] : line(`▲ ${formatTime(shape, shape.cursorMs!)}`, 'accent')
+  const moment = reading === undefined ? [] : line(`▲ ${formatTrimmedSeconds(shape.cursorMs!)}`, 'accent')
   const legend = [moment, ...legendOf(shape, readings, reading, theme)]
   const rare = [
     bars.some(bar => bar.at(-1)?.text === FEW_FAILURES)

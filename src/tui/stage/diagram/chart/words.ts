@@ -1,11 +1,11 @@
 import { joinWithAnd } from '../../../../engine/kernel/join-words.ts'
 import { mean } from '../../../../engine/kernel/sum.ts'
+import { formatTrimmedSeconds } from '../../../../engine/kernel/time.ts'
 import { OUTCOMES, type TimeChartShape } from '../../../../engine/lab/panels/shapes/time-chart.ts'
 import {
   type BarLayers,
   cursorIntervalOf,
   endMsOf,
-  formatTime,
   formatValue,
   nameOfOutcome,
   readingsOf,
@@ -54,16 +54,16 @@ const readingsInWords = (shape: TimeChartShape, readings: readonly BarLayers[]):
   return outcomes.length === 0 ? 'none' : `${offered}, ${joinWithAnd(outcomes)}`
 }
 
-const spanInWords = (shape: TimeChartShape, fromMs: number, toMs: number): string =>
-  `${formatTime(shape, fromMs)} to ${formatTime(shape, toMs)}`
+const spanInWords = (fromMs: number, toMs: number): string =>
+  `${formatTrimmedSeconds(fromMs)} to ${formatTrimmedSeconds(toMs)}`
 
 export const changesInWords = (shape: TimeChartShape): readonly string[] =>
-  (shape.changes ?? []).map(({ atMs, label }) => `Change at ${formatTime(shape, atMs)}${label && `: ${label}`}.`)
+  (shape.changes ?? []).map(({ atMs, label }) => `Change at ${formatTrimmedSeconds(atMs)}${label && `: ${label}`}.`)
 
 export const stretchesInWords = (shape: TimeChartShape): readonly string[] =>
   stretchesOf(readingsOf(shape), 0.1).map(({ from, readings }) => {
     const startMs = shape.fromMs + from * shape.intervalMs
-    const span = spanInWords(shape, startMs, startMs + readings.length * shape.intervalMs)
+    const span = spanInWords(startMs, startMs + readings.length * shape.intervalMs)
     return `From ${span}: ${readingsInWords(shape, readings)}.`
   })
 
@@ -73,12 +73,12 @@ export const chartInWords = (shape: TimeChartShape): readonly string[] => {
   if (readings.length === 0) return [`A chart of ${titleOf(shape)}, with no data.`]
   const cursor = cursorIntervalOf(shape)
   return [
-    `A chart of ${titleOf(shape)}, from ${spanInWords(shape, fromMs, endMsOf(shape))}.`,
-    ...faults.map(fault => `Fault from ${spanInWords(shape, fault.fromMs, fault.toMs)}: ${fault.label}.`),
+    `A chart of ${titleOf(shape)}, from ${spanInWords(fromMs, endMsOf(shape))}.`,
+    ...faults.map(fault => `Fault from ${spanInWords(fault.fromMs, fault.toMs)}: ${fault.label}.`),
     ...changesInWords(shape),
     ...stretchesInWords(shape),
     ...(cursor === undefined
       ? []
-      : [`At the cursor, ${formatTime(shape, shape.cursorMs!)}: ${readingsInWords(shape, [readings[cursor]!])}.`]),
+      : [`At the cursor, ${formatTrimmedSeconds(shape.cursorMs!)}: ${readingsInWords(shape, [readings[cursor]!])}.`]),
   ]
 }
