@@ -29,7 +29,9 @@ it.each(['enter', '@ 2 . 1 enter'])(
 )
 
 it('nobody gets to the end of fallacy 1 without seeing its remedy', () => {
-  expect(onLastPage(participant()).words).toContain('idempotency key, so the bank charges it only once')
+  const trial = participant().play().press('enter enter').play()
+  expect(trial.words).toContain('picks an idempotency key for the payment')
+  expect(trial.words).toContain('The bank charges a key once')
 })
 
 it('a goal that is newer than the journal is not demanded', () => {
