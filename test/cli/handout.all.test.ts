@@ -24,7 +24,7 @@ test.each([
 test('the notes say what to cut in each activity, from what delay, and name only what it has', async () => {
   const { out } = await netsplit(['teach', 'fallacies:1c.3cq.e11', '--minutes', '70', '--only', 'notes'])
   const text = out.replace(/\s+/g, ' ')
-  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (If .*?last resort.*?min\))/g)].map(
+  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (If .*?Failing that.*?min\))/g)].map(
     ([, advice]) => advice,
   )
   const spare = Number(/has (\d+) minutes to spare.*closing at 1:05/.exec(text)[1])
