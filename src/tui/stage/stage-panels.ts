@@ -70,13 +70,8 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
-/** The pane can be just the rows that are left under a question. A map is left out there, rather than crushed. */
-const MIN_SQUEEZED_MAP_ROWS = 10
-
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
-  context.layout.isSideBySide || asksForExtraSection(context)
-    ? undefined
-    : Math.max(MIN_SQUEEZED_MAP_ROWS, context.layout.rows - MIN_STORY_ROWS)
+  context.layout.isSideBySide || asksForExtraSection(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
 const pageContextOf = ({
   run: { setupEndUs, session },

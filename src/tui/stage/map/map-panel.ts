@@ -42,6 +42,9 @@ const splitOffLegend = (
   return { map: { ...view, selectableLinks }, mapRows: height - legend.length, legend }
 }
 
+/** A tall map can be squeezed this far. In fewer rows, such as those under a question, it is left out. */
+const MIN_SQUEEZED_ROWS = 10
+
 interface MapMinimum {
   /** The lines of text that must fit on each card (default 1). */
   readonly minCardLines?: number
@@ -65,7 +68,8 @@ export const clusterMapPanel = (
     const heightWithAllText = heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + rowsForMessageLabels
     const legendRows = legendOf(view, width).length
     const max = Math.max(legibleHeight, Math.min(heightWithAllText, rowBudget)) + legendRows
-    const min = Math.min(max, minPanelRows ?? legibleHeight + legendRows)
+    const needed = legibleHeight + legendRows
+    const min = Math.min(max, Math.max(minPanelRows ?? needed, Math.min(needed, MIN_SQUEEZED_ROWS)))
     return { min, max, ...(view.isCompact && { ideal: Math.min(max, heightWithAllText - rowsForMessageLabels) }) }
   },
   draw: (width, height, theme) => {

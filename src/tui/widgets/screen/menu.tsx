@@ -46,8 +46,9 @@ const NoPointer = (): ReactNode => null
 
 const Entry = (props: { readonly isSelected?: boolean; readonly label: string }): ReactNode => {
   // ink-select-input passes every field of an item as a prop.
-  const { isSelected = false, label, suffix, detail, heading, endsGroup, columns } = props as typeof props & MenuItem
+  const { isSelected = false, label, suffix, detail, heading, endsGroup, ...item } = props as typeof props & MenuItem
   const theme = useTheme()
+  const columns = theme.screenReader ? Number.POSITIVE_INFINITY : item.columns
   // A screen reader needs no pointer, because the pane beside the menu names the highlighted entry.
   const [pointer, indent] = theme.screenReader ? ['', ''] : [`${isSelected ? theme.glyph.pointer : ' '} `, '  ']
   const after = suffix === undefined ? [] : line(` ${suffix}`, 'dim')
