@@ -192,7 +192,7 @@ export const needsOfChange = (before: DesignPlan, after: DesignPlan, repeats: re
     saves &&
       'To add the constraint in PostgreSQL without blocking writes, use CREATE UNIQUE INDEX CONCURRENTLY with no lock_timeout. If it fails, resolve any duplicates, drop the invalid index and try again.',
     lists && `Changing ${lists} must be safe to repeat, which a plain append or decrement is not.`,
-    providers && `Check that keys are honoured by ${providers}, or ${namesOf(calls)} can repeat.`,
+    providers && `Keys must be honoured by ${providers}, or ${namesOf(calls)} can repeat.`,
     providers && repeats.length > 0 ? 'If they are not, apply this only if a repeat is better than a loss.' : '',
   ].filter(Boolean)
 }

@@ -136,7 +136,7 @@ export const caveatsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonl
     queued.length > 0 && 'At the peak, jobs pile up for as long as it lasts.',
     degraded.length > 0 && `Requests that skip a step or use a fallback count as served, ${describeWhen(degraded)}.`,
     waitsMs.length > 0 &&
-      `On ${formatCount(waitsMs.length, 'day')}, requests count as served after waits of up to ${formatSeconds(Math.max(...waitsMs))}, so a longer fault could make them fail.`,
+      `On ${formatCount(waitsMs.length, 'day')}, requests count as served after waits of up to ${formatSeconds(Math.max(...waitsMs))}, and could fail in a longer fault.`,
     refused.length > 0 &&
       `On the calm day, ${joinWithAnd(refused)}; these count as served, and skip their later steps.`,
     ...describeScaling(own),
