@@ -10,8 +10,8 @@ import { Trial } from '../app/trial.ts'
 import { withNames } from './named-lesson.ts'
 
 const SAMPLE = ['cap/consistency']
-/** These only look like the replica `s3`. */
-const NOT_MACHINES = /Amazon S3|s3-downtime/g
+/** These only look like a lab's machines: a product, a source, and the hosts in a quiz's listing. */
+const NOT_MACHINES = /Amazon S3|s3-downtime|n\d\.shop\.example/g
 const readerTheme = createTheme({ colour: false, unicode: true, screenReader: true })
 
 const EXPERIMENT = ['K', 'enter space', 'h', 'escape P', 'enter', 'D']

@@ -117,7 +117,7 @@ test('the total of several clicks is told apart from the one that is drawn', () 
 })
 
 test('failed requests are counted', () => {
-  expect(stageAfter('pacelc/why-it-matters', 'space space space', 'to-be-safe')).toMatch(/see likes +\d+ failed/)
+  expect(stageAfter('pacelc/why-it-matters', 'space', 'to-be-safe')).toMatch(/see likes +\d+ failed/)
 })
 
 test.each([

@@ -197,7 +197,7 @@ describe('three weeks later', () => {
   })
 
   test('a lesson that goes on at another page than the one that was left has none', () => {
-    const { id: lesson, mainPages: pages } = course.index.tracks[0].lessons[0]
+    const { id: lesson, pages } = course.lesson('cap/consistency')
     const read = pages.slice(0, 2).map(({ id }) => ({ kind: 'page-read', lesson, page: id }))
     const trial = homeOn(21, on(0, ...read, { kind: 'position', lesson, page: pages[1].id })).choose('continue')
     expect(currentPageOf(trial.lesson).id).toBe(pages[2].id)
