@@ -145,9 +145,9 @@ const transitionOnKey = (before: ExerciseState, key: PressedKey, context: Screen
   }
   if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
-  return playback === null
-    ? { state, notice: 'There is no run to watch yet. Press e to edit your file.' }
-    : onReplayKey(state, playback, key)
+  if (playback !== null) return onReplayKey(state, playback, key)
+  const wayOn = attempt.verdict.status === 'judging' ? 'The file is still being judged.' : 'Press e to edit your file.'
+  return { state, notice: `There is no run to watch yet. ${wayOn}` }
 }
 
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { loadLabByName } from '../../../../src/course/labs/labs.ts'
+import { PENDING_VERDICT } from '../../../../src/exercise/judge/verdict.ts'
 import { runJudgeJob } from '../../../../src/exercise/process/run-job.ts'
 import { backgroundWorkToRun, withWorkshopRole } from '../../../../src/tui/app/model.ts'
 import { tickExercise, toggleSearch } from '../../../../src/tui/screens/exercise/exercise-state.ts'
@@ -19,6 +20,11 @@ const judged = (trial, { verdict = failed, runs = exercise.runs, isStarter = fal
 }
 
 const textOf = trial => trial.rows.join('\n')
+
+it('a key for the run does not ask for an edit while the file is being judged', () => {
+  const shown = textOf(judged(new Trial(course), { verdict: PENDING_VERDICT }).press('enter enter'))
+  expect(shown).toContain('There is no run to watch yet. The file is still being judged.')
+})
 
 it('a small screen shows the verdict and the run in turn', () => {
   const trial = judged(new Trial(course, { columns: 60, rows: 18 }))
