@@ -51,6 +51,11 @@ test.each(['0', '99', '4/30', '4/'])('--page %s is refused', async page => {
   await expect(startAt(LESSON, page)).rejects.toThrow('takes the number or the id of one of 1 (')
 })
 
+test('--page with the total of another edition is told the present one', async () => {
+  await expect(startAt(LESSON, '4/30')).rejects.toThrow(/no page 4\/30; its header counts to \d+, and --page takes/)
+  await expect(startAt(LESSON, '99')).rejects.toThrow('no page 99; --page takes')
+})
+
 test('run counts the pages in the same way', async () => {
   const lesson = course.lesson(LESSON)
   const { id } = lesson.pages[(await startAt(LESSON, '4')).page - 1]

@@ -46,7 +46,7 @@ const openPage = (course: Course, labId: string, name: string): OpenedPage => {
   if (lesson === undefined) throw new UsageError(`${quoted(labId)} is no lesson, so it has no pages; leave out --page`)
   const page = findPageByArgument(lesson, name)
   if (page === undefined)
-    throw new UsageError(`${lesson.id} has no page ${quoted(name)}; ${describePageChoices(lesson)}`)
+    throw new UsageError(`${lesson.id} has no page ${quoted(name)}; ${describePageChoices(lesson, name)}`)
   return openedPageOf(lesson, page)
 }
 
