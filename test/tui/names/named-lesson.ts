@@ -39,14 +39,14 @@ const rewrite = (value, names, key = '', isProse = false, isInPanel = false) => 
       : value
   if (Array.isArray(value)) return value.map(item => rewrite(item, names, key, isProse, isInPanel))
   if (value === null || typeof value !== 'object') return value
-  const isTable = /^(story|words|cards|cardSets|remarks|above|lines|headings|names|marks|senders|labels|holds)$/.test(
-    key,
-  )
+  const isTable =
+    /^(story|words|choices|cards|cardSets|remarks|above|lines|headings|names|marks|senders|labels|holds)$/.test(key)
   return Object.fromEntries(
     Object.entries(value).map(([field, inner]) => {
       if (key === 'values' && field in names && /\d/.test(field) && typeof inner === 'object')
         return [field, rewrite({ label: field, ...inner }, names)]
       if (key === 'headings' && isInPanel && field in names) return [names[field], rewrite(inner, names, field, true)]
+      if (key === 'knows') return [rewrite(field, names, key, true), inner]
       if (key !== 'panels' && NEVER_PROSE.test(field) && !(field === 'values' && key !== '')) return [field, inner]
       const isOwnProse =
         PROSE.test(field) || (isInPanel && PROSE_OF_PANELS.test(field) && !(field === 'from' && Array.isArray(inner)))
@@ -81,9 +81,10 @@ export const withNames = lesson => {
     lab: named(lesson.lab),
     ...(lesson.puzzle && { puzzle: named(lesson.puzzle) }),
   }
-  // A person's name may also be data, as when the room is booked for "Alice".
+  // A person's name may also be data, as when the room is booked for "Alice", or a store holds `bob=a ring`.
   const text = JSON.stringify(copy)
-  const isData = id => PEOPLE.includes(id) && text.includes(id[0].toUpperCase() + id.slice(1))
+  const isData = id =>
+    PEOPLE.includes(id) && [id[0].toUpperCase() + id.slice(1), `"${id}=`].some(data => text.includes(data))
   // The map tells nodes with the same name apart by their ids.
   const { called = {} } = lesson.lab
   const sharesName = id => Object.entries(called).some(([other, name]) => other !== id && name === called[id])

@@ -34,7 +34,7 @@ export const misleading = trial => {
   const compact = text => text.replace(/\s/g, '')
   return [
     saysDone(trial) && !TURNS_PAGE.test(enterLabelOf(trial)) && `done, but enter says "${enterLabelOf(trial)}"`,
-    /\(done.*✗/.test(pane) && 'done above a cross',
+    /\(done.*✗/.test(pane) && 'the goal is marked as done, but a ✗ is shown below it',
     !compact(trial.words).includes(compact(verdictText)) && `not under the goal: ${verdictText}`,
     ...tries
       .filter(({ isReached }) => !isReached)
