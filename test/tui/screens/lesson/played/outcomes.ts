@@ -17,11 +17,6 @@ const SAMPLE = { limit: 600, seed: 1 }
 /** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
 const LONG_WAYS = [
   ['base/conflict-resolution', 'b p space', 'h space x space space w b space'],
-  ['cap/partition-tolerance', 'p 1 w p 2', 'h left left p 2 k h'],
-  ['cap/partition-tolerance', 'p 1 w space', 'h left left p 2 k h'],
-  ['challenges/non-determinism', 'r', 'r b b b d w r b'],
-  ['challenges/non-determinism', 'b', 'r r b b d w r b'],
-  ['failures/proof-of-work', 'p 1 b p 2', 'h left left p 1 w h'],
   ['onward/raft', 'k 1', 'p k 2 w k 1 h'],
   ['onward/raft', 'k 2', 'space p h p space w k 1 k 1 h'],
   ['onward/raft', 'p h k 1 p w', 'k 1 h k 2'],
