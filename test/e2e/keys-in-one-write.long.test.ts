@@ -86,12 +86,12 @@ const openJudgedExercise = async () => {
 // `Trial` has no judge, so a second terminal takes the keys one by one.
 it.runIf(sweepsAreWhole)('keys in one write do what they do one by one: an exercise', async () => {
   const [patient, hasty] = await Promise.all([openJudgedExercise(), openJudgedExercise()])
-  const keys = 'left left c u left t t'
+  const keys = 'left left k u left t t'
   for (const key of keys.split(' ')) {
     const before = patient.screen()
     patient.send(bytesOf(key))
     await patient.runUntil(
-      { c: 'the run with your faults', u: 'a run that breaks it' }[key] ?? (() => patient.screen() !== before),
+      { k: 'the run with your faults', u: 'a run that breaks it' }[key] ?? (() => patient.screen() !== before),
     )
   }
   expect(screenOf(patient)).toContain('Tip 2 of 3')

@@ -40,7 +40,7 @@ const CONTROL_STRING_OPENERS = ']P_^X'
 const WORD_EDITING_CHARACTERS = ['b', 'f', 'd', '\b', '\x7f']
 
 /** These often follow escape, which goes back to a menu, and a slow connection delivers both keys at once. */
-const MENU_KEYS = ['up', 'down']
+const MENU_KEYS = ['up', 'down', 'home', 'end', 'pageup', 'pagedown']
 
 export type ParsedInput = TerminalInput | TerminalReply
 
