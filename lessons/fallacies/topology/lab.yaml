@@ -270,8 +270,6 @@ goals:
               when: knob again=no,
               text: "At any TTL, DNS lists a dead machine for a while. Without a retry, its orders fail.",
             }
-          - when: measure unknown >= 1
-            text: An order was sent, and got no answer. A kitchen may have taken it, so the shop does not repeat it.
           - text: North died before the shop heard of West, so its list had no live address left.
       - say: at most 15 lookups
         when: measure operations >= 180 and measure calls of dns <= 15
