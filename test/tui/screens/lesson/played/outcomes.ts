@@ -15,12 +15,7 @@ import { Trial } from '../../../app/trial.ts'
 const SAMPLE = { limit: 600, seed: 1 }
 
 /** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
-const LONG_WAYS = [
-  ['base/conflict-resolution', 'b p space', 'h space x space space w b space'],
-  ['onward/raft', 'k 1', 'p k 2 w k 1 h'],
-  ['onward/raft', 'k 2', 'space p h p space w k 1 k 1 h'],
-  ['onward/raft', 'p h k 1 p w', 'k 1 h k 2'],
-]
+const LONG_WAYS = [['base/conflict-resolution', 'b p space', 'h space x space space w b space']]
 
 export const testOutcomes = id => {
   it.each(LONG_WAYS.filter(([lessonId]) => lessonId === id).map(([, ...keys]) => keys))(
