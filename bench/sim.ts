@@ -71,7 +71,7 @@ const nsEach = (events: number, work: () => void): number => {
 }
 
 const runBatch = (world: World, load: Load, events: number): void => {
-  for (const end = world.nextIndex + events; world.nextIndex < end; ) {
+  for (const end = world.nextIndex + events; world.nextIndex < end;) {
     const next = nextEventUs(world)
     if (next === undefined || next >= load.nextUs) load.ask(world)
     else runNextEvent(raftLab, world)
@@ -97,7 +97,7 @@ const flatness = (most: number): void => {
   console.log('events        ns/event   events/s   against 10^4   queue   world bytes')
   let reference: number | undefined
   let latest = 0
-  for (let done = 0; done < most; ) {
+  for (let done = 0; done < most;) {
     const slice = done < 10_000 ? 10_000 : done < 100_000 ? 90_000 : done < 1_000_000 ? 900_000 : 1_000_000
     const ns = nsEach(slice, () => runBatch(world, load, slice))
     done += slice

@@ -21,7 +21,7 @@ export const bundle = (entry, outfile, options) =>
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     // The file runs in vm.Script, which has no import.meta, and no import() without a callback from the loader.
     supported: { 'dynamic-import': false, 'import-meta': false },
     define: DEFINE,

@@ -5,14 +5,14 @@ import { fileURLToPath } from 'node:url'
 /** The packages whose inner workings a stand-in relies on. */
 export const PINNED_VERSIONS = {
   // ink-output replaces one of its files, and withoutDevtools edits two.
-  ink: '6.8.0',
-  // It needs only `writeFileSync` of atomically.
-  conf: '15.1.0',
+  ink: '8.0.0',
+  // It needs only `writeFileSync` of atomically, and settings.ts relies on its writing through `store` as it opens.
+  conf: '16.0.0',
   // They need only `segment` of lazy-segmenter.
-  'slice-ansi': '8.0.0',
-  '@alcalzone/ansi-tokenize': '0.2.5',
+  'slice-ansi': '10.0.1',
+  '@alcalzone/ansi-tokenize': '0.3.2',
   // src/tui/terminal/width.ts has to give the same widths.
-  'string-width': '8.3.0',
+  'string-width': '9.0.0',
   // The stand-in yoga replaces its entry.
   'yoga-layout': '3.2.1',
 }
@@ -31,7 +31,9 @@ const checkVersion = (name, file) => {
 }
 
 /** Ink loads the React devtools if DEV=true. They are not bundled, and CommonJS lacks the top-level await for them. */
-const withoutDevtools = file => ({ contents: readFileSync(file, 'utf8').replaceAll('isDev()', 'false') })
+const withoutDevtools = file => ({
+  contents: readFileSync(file, 'utf8').replaceAll("process.env['DEV'] === 'true'", 'false'),
+})
 
 /** The esbuild plugin. Where a callback returns undefined, esbuild goes on as usual. */
 export const standIns = {

@@ -29,7 +29,7 @@ function* shorten(shortest: Shortest, key: string, seen: Trial, trialOf: (ms: nu
   if (bestMs === SECOND_MS) return
   let best = seen.fault.forMs < bestMs ? seen : yield* trialOf(bestMs - SECOND_MS)
   if (!exampleIn(best, key)) return
-  for (let holdsMs = 0; best.fault.forMs - holdsMs > SECOND_MS; ) {
+  for (let holdsMs = 0; best.fault.forMs - holdsMs > SECOND_MS;) {
     const middle = yield* trialOf(SECOND_MS * Math.round((holdsMs + best.fault.forMs) / (2 * SECOND_MS)))
     if (exampleIn(middle, key)) best = middle
     else holdsMs = middle.fault.forMs

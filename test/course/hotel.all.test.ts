@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { misjudgedAttemptWarnings } from '../../src/course/authoring/check-what-ifs.ts'
 import { expectedPageAt } from '../../src/course/play/expected-run.ts'
@@ -25,8 +25,8 @@ const move = fc.oneof(
   fc.constantFrom(...FAULTS),
 )
 
-const forRandomMoves = (policy, check) =>
-  fc.assert(
+const forRandomMoves = async (policy, check) =>
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(move, fc.constantFrom(2, 10, 40, 400)), { minLength: 4, maxLength: 10 }),
       fc.constantFrom(...lab.names.knobs.split),
@@ -46,9 +46,9 @@ const forRandomMoves = (policy, check) =>
     { seed: 1, numRuns: 200 },
   )
 
-it('CP confirms at most one booking, whatever the learner does', () => {
+it('CP confirms at most one booking, whatever the learner does', async () => {
   let refusals = 0
-  forRandomMoves('CP', playUntil => {
+  await forRandomMoves('CP', playUntil => {
     const run = playUntil()
     expect(confirmedIn(run).length).toBeLessThanOrEqual(1)
     if (run.history.some(({ output }) => output === false)) refusals++
@@ -56,9 +56,9 @@ it('CP confirms at most one booking, whatever the learner does', () => {
   expect(refusals).toBeGreaterThan(40)
 })
 
-it('AP confirms a booking only at a desk that has heard of no other', () => {
+it('AP confirms a booking only at a desk that has heard of no other', async () => {
   let doubles = 0
-  forRandomMoves('AP', playUntil => {
+  await forRandomMoves('AP', playUntil => {
     const confirmed = confirmedIn(playUntil())
     for (const { invokedUs, servedBy } of confirmed)
       expect(playUntil(invokedUs).view(servedBy).values.room).toBeUndefined()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { JournalRecord } from '../../src/course/events/progress-event.ts'
 
 const lesson = fc.constantFrom('cap/cp-or-ap', 'start/how-to-use-the-lab', '__proto__')

@@ -1,13 +1,13 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeTextOrThrow } from '../../src/files/read-file.ts'
 import { savedForms, utf16 } from './saved-forms.ts'
 
-test.each(savedForms)('any text reads the same as %s', (_, save) => {
+test.each(savedForms)('any text reads the same as %s', async (_, save) => {
   // In UTF-16, these contain the bytes of a newline, a NUL, a brace and a byte order mark.
   const awkward = fc.constantFrom(...'上一，图第да🙂\ufffd\n ')
   const texts = fc.oneof(fc.string({ unit: awkward, maxLength: 40 }), fc.string({ unit: 'grapheme' }))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, words => {
       const text = `${words}\ntitle: ${words}`
       expect(decodeTextOrThrow(save(text))).toBe(text)

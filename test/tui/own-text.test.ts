@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { quoted } from '../../src/cli/usage-error.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
@@ -54,14 +54,14 @@ describe('Chinese and Japanese', () => {
     expect(wrapped('副本使用Raft协议', 10)).toEqual(['副本使用', 'Raft协议'])
   })
 
-  it('gain no space, and lose no character or style, at any width', () => {
+  it('gain no space, and lose no character or style, at any width', async () => {
     const piece = fc.constantFrom('時', 'か\u3099', '。', '「', '」', 'Raft', '𠮷', 'ー', ACCENTED)
     const span = fc.record({
       text: fc.string({ unit: piece, minLength: 1 }),
       style: fc.constantFrom('plain', 'strong'),
     })
     const styled = spans => spans.flatMap(({ text, style }) => [...text].map(character => character + style))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(span, { minLength: 1 }), fc.integer({ min: 2, max: 30 }), (spans, columns) => {
         const rows = wrapText(spans, columns)
         expect(styled(rows.flat())).toEqual(styled(spans))

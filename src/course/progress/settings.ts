@@ -96,7 +96,16 @@ const checkSettings = async (directory: string, text: string): Promise<CheckedSe
   const mistakes = new Set<string>()
   const ajvOptions = { ...AJV_OPTIONS, keywords: [invalidKeyword(mistakes)] }
   const schema = SETTINGS_SCHEMA as Schema<UncheckedObject>
-  const { store } = await openConf(directory, { schema, ajvOptions, deserialize: () => parseJsonObject(text) })
+  const { default: Conf } = await import('conf')
+  // As it opens a file, conf writes back what the schema has changed. That would drop comments, notes and mistakes.
+  class ReadOnlyConf extends Conf<UncheckedObject> {
+    override get store(): UncheckedObject {
+      return super.store
+    }
+    override set store(_store: UncheckedObject) {}
+  }
+  const deserialize = (): UncheckedObject => parseJsonObject(text)
+  const { store } = new ReadOnlyConf({ ...placeOf(directory), schema, ajvOptions, deserialize })
   if (isRecord(store.theme) && store.theme.background === 'auto') Reflect.deleteProperty(store.theme, 'background')
   return { settings: store as unknown as UserSettings, mistakes: [...mistakes] }
 }
@@ -159,7 +168,7 @@ const editSettings = async (
     parseJsonObject(text)
     if (hasJsonComments(text)) return failure('would lose its comments; change it there', false)
     // Without the schema, so that a mistyped value stays for the user to correct.
-    edit(await openConf(directory, { defaults: { ...DEFAULT_USER_SETTINGS } }))
+    edit(await openConf(directory))
     return null
   } catch (error) {
     if (error instanceof UnreadableFileError) return failure(error.message, false)
@@ -182,11 +191,13 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, MAX_FILE_BYTES) ?? Buffer.alloc(0))
 
-const openConf = async (directory: string, options: Options<UncheckedObject>): Promise<Conf<UncheckedObject>> => {
+const placeOf = (directory: string): Options<UncheckedObject> => ({ cwd: directory, configName: 'settings' })
+
+const openConf = async (directory: string): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
   // conf's own text is of no use, because it assumes UTF-8.
   const deserialize = (): UncheckedObject => parseJsonObject(readText(pathOf(directory)))
-  return new Conf({ cwd: directory, configName: 'settings', deserialize, ...options })
+  return new Conf({ ...placeOf(directory), deserialize, defaults: { ...DEFAULT_USER_SETTINGS } })
 }
 
 const parseJsonObject = (text: string): UncheckedObject => {

@@ -1,5 +1,11 @@
-import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs'
-import { DAY_MS } from '../../engine/kernel/time.ts'
+import { defineScheduler, type Grade, numericChrono, Rating } from 'ts-fsrs'
+import {
+  schedulerDesiredRetentionMiddleware,
+  schedulerMaximumIntervalMiddleware,
+  schedulerMonotonicIntervalMiddleware,
+  schedulerScheduledDaysMiddleware,
+} from 'ts-fsrs/middlewares'
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from 'ts-fsrs/models/fsrs-6'
 import { allQuestionSets, type CourseIndex, questionSetOf, traitsOf } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../questions/grade.ts'
@@ -14,8 +20,22 @@ import {
   wasEverMissedOrGuessed,
 } from './question-history.ts'
 
-/** FSRS is a spaced-repetition scheduler. Its repetitions within a day are off, because reviews go by whole days. */
-const scheduler = fsrs({ enable_short_term: false })
+/**
+ * FSRS is a spaced-repetition scheduler. Its repetitions within a day are off, because reviews go by whole days.
+ * Another model would move the dates of reviews that are already planned. `now` is in days since the last review.
+ */
+const scheduler = defineScheduler({ model: FSRS6Model, chrono: numericChrono })
+  .use(
+    schedulerDesiredRetentionMiddleware,
+    schedulerScheduledDaysMiddleware,
+    schedulerMaximumIntervalMiddleware,
+    schedulerMonotonicIntervalMiddleware,
+  )
+  .create({
+    config: { weights: FSRS6_DEFAULT_WEIGHTS, enableShortTerm: false, numRelearningSteps: 0, desiredRetention: 0.9 },
+  })
+
+const NEW_CARD = scheduler.newCard({ now: 0 })
 
 /** FSRS takes `Hard` for a pass, so a lucky guess has to be `Again`. */
 const ratingOf = ({ right, certainty }: DatedAnswer): Grade => {
@@ -42,25 +62,26 @@ const oneAttemptPerDay = (attempts: readonly DatedAnswer[]): ReadonlyMap<number,
 }
 
 /** The cards by the ratings that led to them. Many questions share a history, and FSRS takes long over each step. */
-type Cards = Map<string, Card>
+type Cards = Map<string, typeof NEW_CARD>
 
 const scheduleQuestion = (
   { ownerId, questionId, attempts }: QuestionHistory,
   cards: Cards,
 ): Omit<ScheduledQuestion, 'isFromOpenedLesson'> => {
-  let card = createEmptyCard(0)
+  let card = NEW_CARD
   let history = ''
-  let firstDay: number | undefined
+  let lastDay: number | undefined
   let next = { dueDay: 0, wasConfidentlyWrong: false, wasRightLastTime: false }
   for (const [day, attempt] of oneAttemptPerDay(attempts.filter((one, at) => at === 0 || !isRetry(one)))) {
     const rating = ratingOf(attempt)
-    firstDay ??= day
-    history += ` ${day - firstDay}:${rating}`
-    card = cards.get(history) ?? scheduler.next(card, (day - firstDay + 1) * DAY_MS, rating).card
+    const elapsedDays = day - (lastDay ?? day)
+    lastDay = day
+    history += ` ${elapsedDays}:${rating}`
+    card = cards.get(history) ?? scheduler.review({ card, grade: rating, now: elapsedDays }).card
     cards.set(history, card)
     next = {
       // FSRS can wait several days with a question that used to be known, but a mistake comes back the next day.
-      dueDay: day + (rating === Rating.Again ? 1 : card.scheduled_days),
+      dueDay: day + (rating === Rating.Again ? 1 : card.scheduledDays),
       wasConfidentlyWrong: !attempt.right && attempt.certainty === CERTAINTY_SURE,
       wasRightLastTime: rating !== Rating.Again,
     }

@@ -104,7 +104,7 @@ const isSlowed = (span: Span): boolean =>
 /** Walks back from the end, always into the call that ended last. A pause counts for the failure before it. */
 const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number): readonly Cost[] => {
   const costs: Cost[] = []
-  for (let toUs = untilUs; ; ) {
+  for (let toUs = untilUs; ;) {
     const earlier = calls.filter(({ sent }) => sent.atUs < toUs)
     const endsUs = earlier.map(call => Math.min(toUs, endUsOf(call)))
     const call = earlier[endsUs.lastIndexOf(Math.max(...endsUs))]

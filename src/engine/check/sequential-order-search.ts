@@ -121,7 +121,7 @@ export class SequentialOrderSearch {
    */
   #makeSafeMoves(start: SearchState): SearchState {
     let current = start
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       moved = false
       for (const [client, program] of this.#programs.entries()) {
         const groupIndex = current.overlapGroupIndexes[client] as number

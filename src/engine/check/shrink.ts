@@ -24,7 +24,7 @@ export function* shrinkByDroppingResponses(
   let current = history
   let needed = candidates.filter(op => op.outcome !== 'unknown')
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < needed.length && !isTestOutOfSteps(); ) {
+    for (let from = 0; from < needed.length && !isTestOutOfSteps();) {
       const batch = new Set(needed.slice(from, from + size).map(op => op.id))
       const attempt = current.map(op => (batch.has(op.id) ? withoutResponse(op) : op))
       if (yield* isViolation(attempt)) {

@@ -41,7 +41,7 @@ export const shrinkFailure = async (
     // message is dropped if that message is no longer sent.
     if (breaches.has(rule)) best = { ...candidate, faults: scenario.faults }
   }
-  for (let before = Infinity; scenarioSizeOf(best) < before; ) {
+  for (let before = Infinity; scenarioSizeOf(best) < before;) {
     before = scenarioSizeOf(best)
     for (const part of ['requests', 'faults'] as const)
       for (let chunk = best[part].length; chunk >= 1; chunk = chunk === 1 ? 0 : Math.ceil(chunk / 2))

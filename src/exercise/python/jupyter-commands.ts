@@ -21,7 +21,7 @@ const endOfStatement = (code: string, start: number): number => {
 /** Every line keeps its number. A variable that a command would have set is `None`. */
 export const withoutJupyterCommands = (code: string): string => {
   let result = ''
-  for (let start = 0; start < code.length; ) {
+  for (let start = 0; start < code.length;) {
     COMMAND.lastIndex = start
     const [command, indent, variable] = COMMAND.exec(code) ?? []
     const end = command === undefined ? endOfStatement(code, start) : start + command.length

@@ -38,7 +38,7 @@ const describeCuts = (cuts: Cuts, narrator: ExerciseNarrator): string => {
   const isMutual = ({ from, to }: Cuts[number]): boolean => cuts.some(cut => cut.from === to && cut.to === from)
   const list = (ids: readonly string[]): string => joinWithAnd(ids.map(id => narrator.nameOf(id)).sort())
   const clauses: string[] = []
-  for (let rest = cuts; rest.length > 0; ) {
+  for (let rest = cuts; rest.length > 0;) {
     const mutual = rest.some(isMutual)
     const bySender = groupBy(mutual ? rest.filter(isMutual) : rest, ({ from }) => from)
     const receiversOf = (id: string): readonly string[] => bySender.get(id)!.map(({ to }) => to)

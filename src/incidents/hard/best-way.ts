@@ -62,7 +62,7 @@ export function* searchBestWay(atAlert: HardSimulation): Sliced<HardSimulation> 
   const start = withoutMonitoring(atAlert)
   let best = yield* followAdvice(start)
   const leastHarm = new Map([[conditionOf(start), harmOf(start)]])
-  for (let shops = [start]; shops.length > 0; ) {
+  for (let shops = [start]; shops.length > 0;) {
     const next = new Map<string, HardSimulation>()
     for (const shop of shops.sort((a, b) => harmOf(a) - harmOf(b)))
       for (const action of actionsToTry(shop)) {

@@ -87,7 +87,7 @@ export class Canvas {
     const spans: TextSpan[] = []
     const first = y * this.width
     const end = first + this.width
-    for (let cell = first; cell < end; ) {
+    for (let cell = first; cell < end;) {
       const id = this.#styleAt(cell)
       const from = cell
       while (cell < end && this.#styleAt(cell) === id) cell++

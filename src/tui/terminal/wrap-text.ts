@@ -77,7 +77,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
     used = 0
   }
   const append = (span: TextSpan): void => {
-    for (let rest = span.text; rest !== ''; ) {
+    for (let rest = span.text; rest !== '';) {
       // A wide character does not fit in a row of one column. It is taken anyway, so that the loop advances.
       const text = takeColumns(rest, width - used) || (used === 0 ? firstGraphemeOf(rest) : '')
       if (text !== '') row.push({ ...span, text })

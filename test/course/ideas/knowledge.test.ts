@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { allQuestionSets, lessonsAndChapters, questionSetOf, traitsOf } from '../../../src/course/catalogue/course.ts'
 import { EVENT_VERSIONS } from '../../../src/course/events/progress-event.ts'
@@ -118,7 +118,7 @@ test('an idea whose answers have all been shown can be earned after a week, and 
   expect([6, 7].map(day => knownOf([...journal, ...on(day, right({ quiz: 'idea' }))]).state)).toEqual(['met', 'earned'])
 })
 
-test('a mistake never raises the count of earned or met ideas, and every open one is in the review', () => {
+test('a mistake never raises the count of earned or met ideas, and every open one is in the review', async () => {
   const refs = allRefs.filter(ref => ref.ownerId.startsWith('cap/c') && !ref.questionId.includes(':'))
   const step = fc.record({
     ref: fc.constantFrom(...refs),
@@ -140,7 +140,7 @@ test('a mistake never raises the count of earned or met ideas, and every open on
     const scheduled = reviewScheduleOf(index, progress).map(one => `${one.ownerId} ${one.questionId}`)
     expect(scheduled).toEqual(expect.arrayContaining(after.openMisses.map(({ id }) => id)))
   })
-  fc.assert(property, { seed: 1, numRuns: 40 })
+  await fc.assert(property, { seed: 1, numRuns: 40 })
 })
 
 describe('what was earned with an earlier release', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { JournalRecord, NewProgressEvent } from '../../../src/course/events/progress-event.ts'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
@@ -16,14 +16,14 @@ const told = (...happenings: readonly NewProgressEvent[]): JournalRecord[] =>
 const lesson = 'cap/cp-or-ap'
 
 describe('the fold over events', () => {
-  test('does not depend on their order', () => {
+  test('does not depend on their order', async () => {
     const shuffled = storedEvents.chain(events =>
       fc.tuple(
         fc.constant(events),
         fc.shuffledSubarray(events, { minLength: events.length, maxLength: events.length }),
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([events, others]) => {
         const left = foldProgress(events)
         const right = foldProgress(others)
@@ -34,8 +34,8 @@ describe('the fold over events', () => {
     )
   })
 
-  test('never takes back a goal, a page or a finished lesson when more events come', () => {
-    fc.assert(
+  test('never takes back a goal, a page or a finished lesson when more events come', async () => {
+    await fc.assert(
       fc.property(storedEvents, storedEvents, (events, more) => {
         const fresh = more.map(event => ({ ...event, id: `more ${event.id}` }))
         const before = foldProgress(events)

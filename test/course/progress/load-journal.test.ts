@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   effectiveProgressEvents,
@@ -96,7 +96,7 @@ test('events of a later version are kept, with members that this one does not kn
   expect(loadJournal(directory)).toMatchObject({ events: [later], notice: null })
 })
 
-test('reordering or duplicating journal lines gives the same events', () => {
+test('reordering or duplicating journal lines gives the same events', async () => {
   const journals = fc
     .tuple(storedEvents, fc.array(fc.constantFrom('a', 'b'), { maxLength: 2 }))
     .map(([events, epochs]) => [
@@ -110,7 +110,7 @@ test('reordering or duplicating journal lines gives the same events', () => {
     effectiveProgressEvents(parseJournal(serializeJournalRecords(lines)).records)
       .map(event => event.id)
       .sort()
-  fc.assert(
+  await fc.assert(
     fc.property(journals, ([lines, others]) => {
       expect(saidBy(others)).toEqual(saidBy(lines))
     }),

@@ -1,9 +1,9 @@
-import fc from 'fast-check'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
 import { initialExperimentState } from '../../../src/tui/screens/experiment/opening.ts'
 import { choicesOf, press, startWalk, take } from '../../../src/tui/screens/experiment/walk.ts'
 import { whyExperimentIsClosed } from '../../../src/tui/screens/lesson/fault-keys.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { Choices } from '../../support/choices.ts'
 import { sweepSize } from '../../support/sample.ts'
 import { Trial } from '../../tui/app/trial.ts'
 import { openForExperiment } from '../../tui/screens/experiment/open-pages.ts'
@@ -28,19 +28,17 @@ export const taken = (walk, choice, timing?) => runToCompletion(take(walk, choic
 
 /** The walk after each of some random actions. Half of them are taken at an earlier moment of the run. */
 function* randomAttack(opening, seed, actions) {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5 * actions })
-  const below = count => numbers.pop() % count
-  const pick = items => items[below(items.length)]
+  const random = new Choices(seed)
   let walk = opening
   // The arrows move in time only once the cursor is below the switches.
   const { switches } = opening.state.page.controls
   while (switches.length > 0 && walk.state.chosenRow < switches.length) walk = pressed(walk, 'down')
   for (let count = 0; count < actions; count++) {
-    const stepsBack = below(2) * below(8)
+    const stepsBack = random.below(2) * random.below(8)
     const from = stepsBack === 0 ? walk : pressed(walk, Array(stepsBack).fill('left').join(' '))
     // A key first, so that the long lists do not crowd out the people.
-    const key = pick([...new Set(choices(from).map(({ key }) => key))])
-    walk = taken(from, pick(choices(from).filter(choice => choice.key === key)))
+    const key = random.of([...new Set(choices(from).map(({ key }) => key))])
+    walk = taken(from, random.of(choices(from).filter(choice => choice.key === key)))
     if (walk.state.list) walk = from
     yield walk
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
@@ -14,10 +14,10 @@ const viewOf = (owners, at, silent: number[] = []) => {
 const isConnected = owners =>
   owners.every(({ shows }, at) => neighboursOf(owners, at).every(({ trusts }) => trusts.includes(shows)))
 
-takeaway('fallacies/administrator', 'never breaks the path, however old or incomplete each view is', load => {
+takeaway('fallacies/administrator', 'never breaks the path, however old or incomplete each view is', async load => {
   const { nextStep } = load()
   const moves = fc.array(fc.tuple(fc.constantFrom(...PATH), fc.nat(5), fc.subarray(PATH)), { minLength: 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(moves, turns => {
       const history = [start()]
       for (const [at, lag, silent] of turns) {

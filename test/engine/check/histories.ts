@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ObjectModelName } from '../../../src/engine/check/model.ts'
 import { createRequestId, nodeId } from '../../../src/engine/kernel/ids.ts'
 import type { Json } from '../../../src/engine/kernel/json.ts'

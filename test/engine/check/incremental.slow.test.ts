@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   INITIAL_INCREMENTAL_CHECK_STATE,
@@ -71,9 +71,9 @@ const givingUp = (history: History): History =>
   history.map((one, at) => (one.outcome === 'unknown' && at % 2 === 0 ? { ...one, gaveUpUs: one.invokedUs + 3 } : one))
 
 for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
-  test(`at every moment the live verdict on a ${name} is that of the checker`, () => {
+  test(`at every moment the live verdict on a ${name} is that of the checker`, async () => {
     const model = objectModels[name]
-    fc.assert(
+    await fc.assert(
       fc.property(randomHistory(name, 3, 4), drawn => {
         let live = INITIAL_INCREMENTAL_CHECK_STATE
         const moments = momentsOf(givingUp(drawn))
@@ -89,8 +89,8 @@ for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entrie
   })
 }
 
-test('longer runs of an atomic register hold all the way', () => {
-  fc.assert(
+test('longer runs of an atomic register hold all the way', async () => {
+  await fc.assert(
     fc.property(atomicHistory(5, 30), history => {
       expect(linearizabilitySoFar(follow(givingUp(history), objectModels.register))).toBe('holds')
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkCausalInterruptibly } from '../../../src/engine/check/causal.ts'
 import type { InterruptibleComputation } from '../../../src/engine/check/interruptible-computation.ts'
@@ -28,9 +28,9 @@ const slice = fc.integer({ min: 1, max: 50 })
 
 describe('slices of any size lead to the same verdict', () => {
   for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
-    test(`on a ${name}`, () => {
+    test(`on a ${name}`, async () => {
       const model = objectModels[name]
-      fc.assert(
+      await fc.assert(
         fc.property(randomHistory(name, 4, 4), slice, (history, size) => {
           const work = checkLinearizableInterruptibly(history, model, { yieldEvery: size })
           expect(told(runToCompletion(work))).toEqual(told(checkLinearizable(history, model)))
@@ -40,8 +40,8 @@ describe('slices of any size lead to the same verdict', () => {
     })
   }
 
-  test('on sequential consistency', () => {
-    fc.assert(
+  test('on sequential consistency', async () => {
+    await fc.assert(
       fc.property(randomHistory('register', 3, 4, 1), slice, (history, size) => {
         const work = checkSequentialInterruptibly(history, objectModels.register, { yieldEvery: size })
         expect(told(runToCompletion(work))).toEqual(told(checkSequential(history, objectModels.register)))
@@ -52,11 +52,11 @@ describe('slices of any size lead to the same verdict', () => {
 })
 
 describe('the interim verdict of an interrupted check', () => {
-  test('never contradicts the final verdict', () => {
+  test('never contradicts the final verdict', async () => {
     const several = fc
       .tuple(randomHistory('register', 4, 5), randomHistory('register', 4, 5))
       .map(([x, y]): History => [...x, ...y.map(one => ({ ...one, id: `y-${one.id}` as typeof one.id, key: 'y' }))])
-    fc.assert(
+    await fc.assert(
       fc.property(several, history => {
         const verdicts = course(checkLinearizableInterruptibly(history, objectModels.register, { yieldEvery: 1 }))
         const final = verdicts.at(-1) as ConsistencyVerdict
@@ -98,8 +98,8 @@ describe('the interim verdict of an interrupted check', () => {
     expect(verdicts.at(-1)).toMatchObject({ evidence: { clash: expect.arrayContaining(['a#400']) } })
   })
 
-  test('is always unknown for causal consistency', () => {
-    fc.assert(
+  test('is always unknown for causal consistency', async () => {
+    await fc.assert(
       fc.property(uniqueHistory(4, 6), fc.constantFrom('CC', 'CCv', 'CM'), (history, variant) => {
         const verdicts = course(checkCausalInterruptibly(history, objectModels.register, { variant }))
         expect(verdicts.slice(0, -1).every(({ answer }) => answer === 'unknown')).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../src/engine/check/linearizable.ts'
 import { type ObjectModelName, objectModels } from '../../../src/engine/check/model.ts'
@@ -10,9 +10,9 @@ const answer = (...history: Parameters<typeof checkLinearizable>[0]) => checkLin
 
 describe('the checker agrees with the definition on small random histories', () => {
   for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
-    test(`of a ${name}`, () => {
+    test(`of a ${name}`, async () => {
       const counts = { holds: 0, violated: 0 }
-      fc.assert(
+      await fc.assert(
         fc.property(randomHistory(name), history => {
           const model = objectModels[name]
           const expected = linearizableByDefinition(history, model, model.init()) ? 'holds' : 'violated'

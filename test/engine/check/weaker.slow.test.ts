@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { CausalVariant } from '../../../src/engine/check/causal.ts'
 import { checkLinearizable } from '../../../src/engine/check/linearizable.ts'
@@ -79,9 +79,9 @@ describe('sequential consistency', () => {
     )
   })
 
-  test.each([0, 1])('agrees with the definition on small random histories, with pauses from %i', minPause => {
+  test.each([0, 1])('agrees with the definition on small random histories, with pauses from %i', async minPause => {
     const counts = { holds: 0, violated: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(randomHistory('register', 3, 3, minPause), history => {
         const expected = sequentialByDefinition(history, register, register.init()) ? 'holds' : 'violated'
         counts[expected] += 1
@@ -201,8 +201,8 @@ describe('session guarantees', () => {
 })
 
 describe('laws', () => {
-  test('a history of a real atomic register is linearizable, sequential, causal, and keeps every session guarantee', () => {
-    fc.assert(
+  test('a history of a real atomic register is linearizable, sequential, causal, and keeps every session guarantee', async () => {
+    await fc.assert(
       fc.property(atomicHistory(4, 6), history => {
         expect(checkLinearizable(history, register).answer).toBe('holds')
         expect(checkSequential(history, register).answer).toBe('holds')
@@ -216,7 +216,7 @@ describe('laws', () => {
     )
   })
 
-  test('linearizable implies sequential implies causal implies the session guarantees', () => {
+  test('linearizable implies sequential implies causal implies the session guarantees', async () => {
     const chain = (history: History) => [
       checkLinearizable(history, register).answer,
       checkSequential(history, register).answer,
@@ -226,7 +226,7 @@ describe('laws', () => {
       ...sessionGuarantees.map(guarantee => checkSessionGuarantee(history, register, guarantee).answer),
     ]
     const seen = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(uniqueHistory(3, 4), history => {
         const [linearizable, sequential, memory, convergent, plain, ...sessions] = chain(history)
         seen.add(`${linearizable} ${sequential} ${plain}`)
@@ -245,8 +245,8 @@ describe('laws', () => {
     ])
   })
 
-  test('adding an unanswered write never makes a consistent history inconsistent', () => {
-    fc.assert(
+  test('adding an unanswered write never makes a consistent history inconsistent', async () => {
+    await fc.assert(
       fc.property(randomHistory('register'), fc.nat(12), fc.nat(2), (history, at, value) => {
         const more = [...history, op('z', 'write', value, [at])].sort((a, b) => a.invokedUs - b.invokedUs)
         for (const check of [checkLinearizable, checkSequential]) {
@@ -257,8 +257,8 @@ describe('laws', () => {
     )
   })
 
-  test('what happens to other keys does not matter for linearizability', () => {
-    fc.assert(
+  test('what happens to other keys does not matter for linearizability', async () => {
+    await fc.assert(
       fc.property(randomHistory('register'), randomHistory('register'), fc.nat(20), (x, y, shift) => {
         const moved = y.map((one): Operation => {
           const returnedUs = one.returnedUs === null ? null : one.returnedUs + shift
@@ -272,8 +272,8 @@ describe('laws', () => {
     )
   })
 
-  test('a read of a value that nobody wrote is always found', () => {
-    fc.assert(
+  test('a read of a value that nobody wrote is always found', async () => {
+    await fc.assert(
       fc.property(atomicHistory(4, 6), fc.nat(), (history, pick) => {
         const reads = history.filter(one => one.kind === 'read' && one.outcome === 'ok')
         fc.pre(reads.length > 0)

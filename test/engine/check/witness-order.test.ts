@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { objectModels } from '../../../src/engine/check/model.ts'
 import { findWitnessOrder } from '../../../src/engine/check/witness-order.ts'
@@ -8,7 +8,7 @@ import { randomHistory } from './histories.ts'
 test.each([
   ['linearizable', linearizableByDefinition],
   ['sequential', sequentialByDefinition],
-] as const)('a short history has a %s order exactly if the definition says so', (consistency, check) => {
+] as const)('a short history has a %s order exactly if the definition says so', async (consistency, check) => {
   const model = objectModels.register
   const property = fc.property(randomHistory('register'), history => {
     const order = findWitnessOrder(history, model, consistency)
@@ -19,5 +19,5 @@ test.each([
       expect(states.get(op.key)).toBeDefined()
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { canonicalJson, isSameJson, type Json, valueAfterAdd } from '../../../src/engine/kernel/json.ts'
 
@@ -16,8 +16,8 @@ const turned = (value: Json): Json => {
 }
 
 describe('canonical JSON', () => {
-  it('is the same for equal values, in whatever order their members are', () => {
-    fc.assert(
+  it('is the same for equal values, in whatever order their members are', async () => {
+    await fc.assert(
       fc.property(json, value => {
         expect(canonicalJson(turned(value))).toBe(canonicalJson(value))
       }),
@@ -25,8 +25,8 @@ describe('canonical JSON', () => {
     )
   })
 
-  it('reads back as the value', () => {
-    fc.assert(
+  it('reads back as the value', async () => {
+    await fc.assert(
       fc.property(json, value => {
         expect(JSON.parse(canonicalJson(value))).toEqual(JSON.parse(JSON.stringify(value)))
       }),
@@ -41,8 +41,8 @@ describe('canonical JSON', () => {
   })
 })
 
-it('two values are the same exactly if their canonical texts are', () => {
-  fc.assert(
+it('two values are the same exactly if their canonical texts are', async () => {
+  await fc.assert(
     fc.property(json, json, (a, b) => {
       expect(isSameJson(a, turned(a))).toBe(true)
       expect(isSameJson({ id: 1, a }, { id: 1, a: b })).toBe(canonicalJson(a) === canonicalJson(b))

@@ -1,8 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { editedLabs, loadLab, play, randomLabs } from './random-labs.ts'
 
-const outcomesOf = (labs, numRuns) => {
+const outcomesOf = async (labs, numRuns) => {
   const outcomes = []
   const runsOrIsRefused = text => {
     try {
@@ -14,16 +14,21 @@ const outcomesOf = (labs, numRuns) => {
       outcomes.push(error.name)
     }
   }
-  fc.assert(fc.property(labs, runsOrIsRefused), { seed: 1, numRuns, unbiased: true, endOnFailure: true })
+  await fc.assert(fc.property(labs, runsOrIsRefused), {
+    seed: 1,
+    numRuns,
+    plugins: [fc.unbiased()],
+    endOnFailure: true,
+  })
   return outcomes
 }
 
-test('no combination of protocols, options, requests and faults causes an internal error', () => {
-  const outcomes = outcomesOf(randomLabs, 150)
+test('no combination of protocols, options, requests and faults causes an internal error', async () => {
+  const outcomes = await outcomesOf(randomLabs, 150)
   expect(outcomes.filter(outcome => outcome === 'ran').length).toBeGreaterThan(100)
   expect(outcomes).toContain('RunError')
 })
 
-test('no slip in a bundled lab causes an internal error', () => {
-  expect(outcomesOf(editedLabs, 40)).toEqual(expect.arrayContaining(['ran', 'ContentError']))
+test('no slip in a bundled lab causes an internal error', async () => {
+  expect(await outcomesOf(editedLabs, 40)).toEqual(expect.arrayContaining(['ran', 'ContentError']))
 })

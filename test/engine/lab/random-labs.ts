@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { stringify } from 'yaml'
 import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../../src/engine/kernel/ids.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { frameAt, lastKeyframeOf, scheduleOf } from '../../../src/engine/player/schedule.ts'
 
@@ -41,9 +41,9 @@ it('skips an hour of waiting, and says so while it does', () => {
   expect(lastKeyframeOf(schedule).ms).toBeLessThan(2500)
 })
 
-it('for any run: never goes back, ends at its stop within 8 s, and gives the last two sentences 0.8 to 1 s', () => {
+it('for any run: never goes back, ends at its stop within 8 s, and gives the last two sentences 0.8 to 1 s', async () => {
   const sentence = fc.tuple(fc.constantFrom(...'abcdefgh'), fc.constantFrom(0, 1, 10, 500, 60_000))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(sentence, { minLength: 3, maxLength: 300, size: 'max' }), sentences => {
       const beats = beatsOf(sentences)
       const schedule = scheduleOf(beats, START, beats.at(-1), PLAIN)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { canonicalJson, type Json } from '../../../src/engine/kernel/json.ts'
 import { openSealed, sealPayload, signPayload, verifySignature } from '../../../src/engine/sim/seal.ts'
@@ -10,8 +10,8 @@ const [n1, n2, n3, n4] = [id('n1'), id('n2'), id('n3'), id('n4')]
 const json = fc.jsonValue({ maxDepth: 2 }) as fc.Arbitrary<Json>
 
 describe('a signature', () => {
-  it('is good for its signer and payload, and for nothing else', () => {
-    fc.assert(
+  it('is good for its signer and payload, and for nothing else', async () => {
+    await fc.assert(
       fc.property(fc.nat(), json, json, (seed, payload, other) => {
         const signed = signPayload(seed, n1, payload)
         expect(verifySignature(seed, signed)).toBe(true)
@@ -33,8 +33,8 @@ describe('a signature', () => {
 })
 
 describe('a sealed box', () => {
-  it('opens for its readers, and shows others nothing', () => {
-    fc.assert(
+  it('opens for its readers, and shows others nothing', async () => {
+    await fc.assert(
       fc.property(fc.nat(), json, (seed, payload) => {
         const text = JSON.stringify(payload)
         const sealed = sealPayload(seed, [n1, n2], 'n3#1', payload)

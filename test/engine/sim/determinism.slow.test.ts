@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { messageId } from '../../../src/engine/kernel/ids.ts'
 import type { TraceEvent } from '../../../src/engine/kernel/trace.ts'
@@ -111,8 +111,8 @@ const aimed = (world: World, given: SimAction, choice: number): SimAction => {
 }
 
 describe('a world', () => {
-  it('goes on the same way when it is copied before every event, whatever is done to it, and leaves the copy as it was', () => {
-    fc.assert(
+  it('goes on the same way when it is copied before every event, whatever is done to it, and leaves the copy as it was', async () => {
+    await fc.assert(
       fc.property(lab, script, (chosen, acts) => {
         const spec = pingLab(labOf(chosen))
         const world = createWorld(spec)

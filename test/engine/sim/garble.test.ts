@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../src/engine/kernel/json.ts'
 import { garble } from '../../../src/engine/sim/garble.ts'
@@ -28,9 +28,9 @@ describe('a garbled message', () => {
       expect(garble(message)).toBeUndefined()
   })
 
-  it('garbled twice is as it was, and the original is never touched', () => {
+  it('garbled twice is as it was, and the original is never touched', async () => {
     const content = fc.oneof(fc.integer(), fc.boolean(), fc.string({ minLength: 1 }))
-    fc.assert(
+    await fc.assert(
       fc.property(content, fc.string(), (body, t) => {
         const message = Object.freeze({ t, body })
         const once = garble(message) as Json

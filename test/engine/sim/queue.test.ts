@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { nodeId } from '../../../src/engine/kernel/ids.ts'
 import { heapPop, heapPush, heapRemoveAll, heapRemoveAt } from '../../../src/engine/sim/queue.ts'
@@ -12,7 +12,7 @@ const entry = (us: number, seq: number): QueueEntry => ({
 const sorted = (entries: readonly QueueEntry[]): QueueEntry[] =>
   entries.toSorted((a, b) => a.us - b.us || a.seq - b.seq)
 
-it('the event queue pops by time, then insertion order, after any pushes and removals', () => {
+it('the event queue pops by time, then insertion order, after any pushes and removals', async () => {
   const work = fc.array(
     fc.oneof(
       fc.record({ add: fc.nat(20) }),
@@ -21,7 +21,7 @@ it('the event queue pops by time, then insertion order, after any pushes and rem
       fc.record({ removeUs: fc.nat(20) }),
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(work, steps => {
       const heap: QueueEntry[] = []
       let model: QueueEntry[] = []

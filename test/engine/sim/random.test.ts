@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fnv1a64, word64ToHex } from '../../../src/engine/sim/fnv.ts'
 import { normalQuantile } from '../../../src/engine/sim/normal.ts'
@@ -24,7 +24,7 @@ describe('Philox4x32-10', () => {
     expect(philox(pi, [0xa4093822, 0x299f31d0])).toEqual(['d16cfe09', '94fdcceb', '5001e420', '24126ea1'])
   })
 
-  it('multiplies as exact integers do', () => {
+  it('multiplies as exact integers do', async () => {
     const reference = (counter: bigint[], key: bigint[]): string[] => {
       const mask = 0xffffffffn
       let [x0 = 0n, x1 = 0n, x2 = 0n, x3 = 0n] = counter
@@ -39,7 +39,7 @@ describe('Philox4x32-10', () => {
       return [x0, x1, x2, x3].map(word => word.toString(16).padStart(8, '0'))
     }
     const word = fc.integer({ min: 0, max: 0xffffffff })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(word, word, word, word), fc.tuple(word, word), (counter, key) => {
         expect(philox(counter, key)).toEqual(reference(counter.map(BigInt), key.map(BigInt)))
       }),
@@ -55,7 +55,7 @@ describe('FNV-1a', () => {
     expect(word64ToHex(fnv1a64('foobar'))).toBe('85944171f73967e8')
   })
 
-  it('hashes the UTF-8 bytes, as exact integers do, and goes on where it stopped', () => {
+  it('hashes the UTF-8 bytes, as exact integers do, and goes on where it stopped', async () => {
     const reference = (text: string): string => {
       let hash = 0xcbf29ce484222325n
       for (const byte of new TextEncoder().encode(text)) {
@@ -63,7 +63,7 @@ describe('FNV-1a', () => {
       }
       return hash.toString(16).padStart(16, '0')
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.string({ unit: 'grapheme' }), (a, b) => {
         expect(word64ToHex(fnv1a64(a + b))).toBe(reference(a + b))
         expect(word64ToHex(fnv1a64(b, fnv1a64(a)))).toBe(reference(a + b))

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { findPython } from '../../../src/exercise/python/find-python.ts'
 import { FrameReader } from '../../../src/exercise/python/frames.ts'
@@ -45,7 +45,7 @@ const readerOf = (output, sizes) => {
   })
 }
 
-it("Python's replies arrive, however its output is split and whatever is printed around them", () => {
+it("Python's replies arrive, however its output is split and whatever is printed around them", async () => {
   skipWithout('Python')
   const { stdout } = spawnSync(findPython().executable, ['-B', '-X', 'utf8', '-c', WRITER], {
     input: JSON.stringify(REPLIES),
@@ -56,7 +56,7 @@ it("Python's replies arrive, however its output is split and whatever is printed
   const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 2 ** 16 })), {
     minLength: 1,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(noises, sizes, fc.constantFrom('\n', '\r\n'), (noises, sizes, lineEnding) => {
       const output = frames.map((frame, index) => noises[index] + frame.replace('\n', lineEnding)).join('')
       const reader = readerOf(output, sizes)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { FrameStream } from '../../../src/tui/terminal/frame-stream.ts'
 import { isAtLeast, MIN_TERMINAL_SIZE } from '../../../src/tui/widgets/screen/layout.ts'
@@ -166,7 +166,7 @@ describe('any frames one after another', () => {
 
   it('leave the screen as painting the last one alone would', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(frame, { minLength: 2, maxLength: 6 }), async frames => {
+      fc.property(fc.array(frame, { minLength: 2, maxLength: 6 }), async frames => {
         const sink = new Sink()
         const stream = streamOn(sink)
         for (const each of frames) stream.write(each)

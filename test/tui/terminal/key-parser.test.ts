@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TerminalInput } from '../../../src/tui/terminal/key.ts'
 import { KeyParser } from '../../../src/tui/terminal/key-parser.ts'
@@ -199,8 +199,8 @@ describe('any chunking of the bytes', () => {
       '$',
     ),
   )
-  it('gives the same keys', () => {
-    fc.assert(
+  it('gives the same keys', async () => {
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 12 }), fc.array(fc.nat(40), { maxLength: 8 }), (pieces, cuts) => {
         const bytes = bytesOf(pieces.join(''))
         const places = [...new Set([0, ...cuts.map(cut => Math.min(cut, bytes.length)), bytes.length])].sort(

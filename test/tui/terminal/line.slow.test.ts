@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   alignLeftAndRight,
@@ -65,9 +65,9 @@ describe('a line', () => {
     expect(paintLine(two, theme)).toBe('\x1b[32malpha \x1b[0mbeta')
   })
 
-  it('of any text is exactly as wide as asked for', () => {
+  it('of any text is exactly as wide as asked for', async () => {
     const text = fc.string({ unit: fc.constantFrom('a', ' ', '日', 'e\u0301', '😀', '─'), maxLength: 20 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text, { maxLength: 4 }), fc.integer({ min: 0, max: 30 }), (texts, columns) => {
         const spans = texts.map(each => ({ text: each }))
         expect(lineWidth(fitToWidth(spans, columns, theme))).toBe(columns)

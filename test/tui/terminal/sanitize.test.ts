@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sanitize, sanitizeLine } from '../../../src/tui/terminal/sanitize.ts'
 
@@ -22,12 +22,12 @@ describe('sanitize', () => {
     expect(sanitize(text)).toBe(plain)
   })
 
-  it('leaves no control character but line ends in any text', () => {
+  it('leaves no control character but line ends in any text', async () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.constantFrom('\x1b', '\x1b[', '\x9b', '\x1b]', '\x07', 'm', '\x1b\\'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 10 }), pieces => {
         expect(sanitize(pieces.join('')).replaceAll('\n', '')).not.toMatch(/\p{Cc}|[\u202a-\u202e\u2066-\u2069]/u)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import realWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { endOfControlSequence, isNarrowCodeUnit, stringWidth } from '../../../src/tui/terminal/width.ts'
@@ -36,13 +36,13 @@ describe('stringWidth', () => {
     expect(stringWidth(text)).toBe(width)
   })
 
-  it('agrees with string-width on any text', () => {
+  it('agrees with string-width on any text', async () => {
     const piece = fc.oneof(
       fc.constantFrom(...narrowUnits.map(unit => String.fromCharCode(unit))),
       fc.string({ unit: 'grapheme' }),
       fc.constantFrom('\x1b[31m', '\x1b[0m', '\x1b[1;38;5;200m', '\ufe0f', '\u200d', '\u0301', '日', '😀', '\n', '\t'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 20 }), pieces => {
         expect(stringWidth(pieces.join(''))).toBe(realWidth(pieces.join('')))
       }),

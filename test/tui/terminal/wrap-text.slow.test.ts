@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Line, lineWidth, plainText } from '../../../src/tui/terminal/line.ts'
 import { wrapAfterPrefix, wrapText } from '../../../src/tui/terminal/wrap-text.ts'
@@ -51,9 +51,9 @@ describe('wrap', () => {
     expect(texts(wrapText(prose, 7))).toEqual(['a bold.', 'end'])
   })
 
-  it('loses no word and fits every line', () => {
+  it('loses no word and fits every line', async () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', '日', '─'), minLength: 1, maxLength: 12 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 15 }), fc.integer({ min: 2, max: 30 }), (words, columns) => {
         const lines = wrapText(words.join(' '), columns)
         expect(texts(lines).join('').replaceAll(' ', '')).toBe(words.join(''))

@@ -48,7 +48,7 @@ const withProgress = async <Result>(
 ): Promise<Result> => {
   const show = createStatusLine(stderr)
   const startMs = performance.now()
-  for (let shownMs = -Infinity; ; ) {
+  for (let shownMs = -Infinity; ;) {
     const next = work.next()
     if (next.done) {
       show('')

@@ -182,7 +182,7 @@ export const lossCheckDueUs = (
 const ancestorsOf = (writes: readonly (RequestId | null)[], edges: Edges): ReadonlySet<RequestId | null> => {
   const ancestors = new Set(writes)
   // An edge mostly comes after that of its predecessor, so the first pass backwards finds nearly all.
-  for (let size = 0; size < ancestors.size; ) {
+  for (let size = 0; size < ancestors.size;) {
     size = ancestors.size
     for (let at = edges.length - 1; at >= 0; at--) {
       const { op, predecessor, supersedes } = edges[at] as PredecessorEdge

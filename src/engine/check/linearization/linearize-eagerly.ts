@@ -42,7 +42,7 @@ const linearizeReadsAndAdds = (
 ): PartialLinearization => {
   let { linearizedMask, skippableMask, indeterminateCounts } = partial
   let state = lookahead.normalize(responseIndex, partial.state)
-  for (let hasProgressed = true; hasProgressed; ) {
+  for (let hasProgressed = true; hasProgressed;) {
     hasProgressed = false
     for (const operation of history.inProgressAt[responseIndex] as readonly CompletedOperation[]) {
       const { transition, bit } = operation

@@ -185,7 +185,7 @@ export class ReadsFromRelationSearch {
 
   /** `none` means that there is no linearization. */
   run(steps: number): 'found' | 'none' | 'unfinished' {
-    for (const end = this.steps + steps; this.steps < end; ) {
+    for (const end = this.steps + steps; this.steps < end;) {
       const { done, value } = this.#pausedSearch.next()
       if (done) return value ? 'found' : 'none'
       const extraSteps = Math.floor(this.#comparisonsNotYetInSteps / COMPARISONS_PER_STEP)
@@ -219,7 +219,7 @@ export class ReadsFromRelationSearch {
    * choice point for the read with the fewest candidates.
    */
   *#propagate(changedChains: ReadonlySet<CasChain>): Generator<void, 'found' | 'none' | ChoicePoint> {
-    for (let lastChanged = changedChains; ; ) {
+    for (let lastChanged = changedChains; ;) {
       let best: Read | undefined
       const next = new Set<CasChain>()
       for (const read of this.#reads) {

@@ -115,7 +115,7 @@ export class WingGongSearch {
 
   /** `none` means that there is no linearization. */
   run(steps: number): 'found' | 'none' | 'unfinished' {
-    for (const end = this.steps + steps; this.steps < end && this.#solutions.length === 0; )
+    for (const end = this.steps + steps; this.steps < end && this.#solutions.length === 0;)
       if (!this.#expandNext()) return 'none'
     return this.#solutions.length > 0 ? 'found' : 'unfinished'
   }
@@ -125,7 +125,7 @@ export class WingGongSearch {
    * operations have arrived. Returns undefined if the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
-    for (const end = this.steps + steps; this.steps < end; ) if (!this.#expandNext()) return this.#solutions
+    for (const end = this.steps + steps; this.steps < end;) if (!this.#expandNext()) return this.#solutions
     return undefined
   }
 

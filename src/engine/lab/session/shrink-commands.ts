@@ -33,7 +33,7 @@ export function* shrinkCommandsWithProgress(
   const isReproducedBy = (commands: readonly ScheduledCommand[]): boolean =>
     reproducesFinding(lab, { ...inputs, commands }, finding)
   let kept = inputs.commands ?? []
-  for (let previousLength = -1; previousLength !== kept.length; ) {
+  for (let previousLength = -1; previousLength !== kept.length;) {
     previousLength = kept.length
     for (let size = Math.ceil(previousLength / 2); size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
       // Tries the last chunk first, because later commands depend on earlier ones, as a `heal` does on a `cut`.

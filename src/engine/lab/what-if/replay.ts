@@ -186,7 +186,7 @@ function* playUntilSettled(
   }
 
   function* playStory(recorder: ResultRecorder): Sliced<{ end: Replay['end']; untilUs: number }> {
-    for (let { untilUs } = baseline; ; ) {
+    for (let { untilUs } = baseline; ;) {
       yield* playUpTo(Math.min(untilUs, recorder.nextDueUs), recorder)
       if (isHuge()) return { end: 'huge', untilUs: Math.max(1, run.world.nowUs - 1) }
       if (recorder.nextDueUs <= untilUs) {

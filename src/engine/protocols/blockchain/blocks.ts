@@ -72,7 +72,7 @@ type TipChange = { readonly disconnected: readonly ChainBlock[]; readonly connec
 export const moveTip = (chain: Blockchain, tip: string): TipChange => {
   const disconnected: ChainBlock[] = []
   const connected: ChainBlock[] = []
-  for (let [old, next] = [chain.tip, tip]; old !== next; ) {
+  for (let [old, next] = [chain.tip, tip]; old !== next;) {
     const isNextHigher = heightOf(chain, next) > heightOf(chain, old)
     const block = chain.blocks[isNextHigher ? next : old]
     if (block === undefined) break

@@ -237,7 +237,7 @@ const verifySignedOrder = (
   out: Out,
 ): { order: Order; battle: number; path: NodeId[] } | undefined => {
   const path: NodeId[] = []
-  for (let layer = signedOrder; ; ) {
+  for (let layer = signedOrder; ;) {
     const { signer, payload } = layer
     if (!out.verify(layer) || typeof payload !== 'object' || payload === null) return undefined
     path.unshift(signer)

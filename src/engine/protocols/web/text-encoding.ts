@@ -50,7 +50,7 @@ const readUtf8Character = (
 export const decodeBytes = (bytes: readonly number[], encoding: TextEncoding): string => {
   if (encoding === 'latin-1') return bytes.map(byte => String.fromCodePoint(byte)).join('')
   let text = ''
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const { code, byteCount } = readUtf8Character(bytes, offset)
     text += String.fromCodePoint(code)
     offset += byteCount

@@ -2,7 +2,7 @@ import { lookup } from '../../../engine/kernel/lookup.ts'
 import type { RealmHost } from './realm-host.ts'
 
 const cryptoModule = (host: RealmHost): object => {
-  const bytesOf = (source: Uint8Array | number): Uint8Array => {
+  const bytesOf = (source: Uint8Array | number): Uint8Array<ArrayBuffer> => {
     const bytes = new Uint8Array(source as number)
     host.define(bytes, { toString: (encoding: BufferEncoding) => host.Buffer.from(bytes).toString(encoding) })
     return bytes

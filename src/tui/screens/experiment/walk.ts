@@ -59,7 +59,7 @@ function* goTo(from: Walk, us: number, side: 'before' | 'after'): Sliced<Walk> {
   const { switches } = walk.state.page.controls
   while (!walk.state.list && switches.length > 0 && walk.state.chosenRow < switches.length)
     walk = yield* press(walk, 'down')
-  for (let waits = 0; timeOf(walk) < us; ) {
+  for (let waits = 0; timeOf(walk) < us;) {
     const canWait = !walk.state.list && phaseOf(walk.state) === 'at rest' && waits++ < MAX_WAITS
     const next = yield* press(walk, canWait ? 'space' : 'right')
     const overshoots = side === 'before' && !canWait && timeOf(next) > us

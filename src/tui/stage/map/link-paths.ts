@@ -126,7 +126,7 @@ const MAX_ATTEMPTS = 4
 const routeWithRetries = (links: readonly MapLink[], newWirer: () => Wirer) => {
   const attempts: { readonly placed: readonly PlacedLink[]; readonly wirer: Wirer; readonly cost: number }[] = []
   const promoted = new Set<string>()
-  for (let order = links; attempts.length < MAX_ATTEMPTS; ) {
+  for (let order = links; attempts.length < MAX_ATTEMPTS;) {
     const wirer = newWirer()
     const placed = order.map(wirer.route)
     const conflicts = [...wirer.router.conflictCostByBundle].sort((a, b) => b[1] - a[1])

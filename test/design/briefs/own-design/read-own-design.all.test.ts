@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { parseOwnDesign } from '../../../../src/design/briefs/own-design/read-own-design.ts'
@@ -55,8 +55,8 @@ it.each(MISTAKES)('with %s changed to %s, there is one error, which names the ca
   expect(errors[0]).toContain(`shop.yaml:${line}:`)
 })
 
-it('any mistakes together are reported at once, in the order of their lines', () => {
-  fc.assert(
+it('any mistakes together are reported at once, in the order of their lines', async () => {
+  await fc.assert(
     fc.property(fc.subarray(MISTAKES.slice(1), { minLength: 2 }), mistakes => {
       const text = mistakes.reduce((soFar, [from, to]) => soFar.replace(from, to), SHOP)
       expect(errorsOf(text)).toEqual(mistakes.map(([, , , sentence]) => expect.stringContaining(sentence)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Edn, EdnReader, type EdnReaderSyntax } from '../../../../src/engine/check/history/edn.ts'
 import { canonicalEdn, ednToJson } from '../../../../src/engine/check/history/edn-json.ts'
@@ -53,8 +53,8 @@ const { sample } = fc.letrec<{ sample: Sample }>(tie => {
   }
 })
 
-test('any EDN value is read back, lines are counted, and its canonical text is stable', () => {
-  fc.assert(
+test('any EDN value is read back, lines are counted, and its canonical text is stable', async () => {
+  await fc.assert(
     fc.property(sample, ([text, value]) => {
       const values = read(`${text} nil`)
       expect(values).toMatchObject([value, { is: 'nil', line: text.split('\n').length }])
@@ -65,8 +65,8 @@ test('any EDN value is read back, lines are counted, and its canonical text is s
   )
 })
 
-test('JSON is read as JSON.parse reads it', () => {
-  fc.assert(
+test('JSON is read as JSON.parse reads it', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 3 }), fc.nat(2), (value, indent) => {
       const text = JSON.stringify(value, null, indent)
       // JSON.parse rounds integers of this length.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { formatNetsplitHistory } from '../../../../src/engine/check/history/netsplit-history.ts'
 import { casInput, isCasMismatch, type ObjectModelName, objectModels } from '../../../../src/engine/check/model.ts'
@@ -29,9 +29,9 @@ const entriesOf = (history: History) =>
 describe.each(Object.entries(forms))('in the form %s', (name, write) => {
   test.each<ObjectModelName>(['register', 'kv', 'counter', 'set'])(
     'the verdict on a %s is that of brute force',
-    model => {
+    async model => {
       const histories = randomHistory(model, 3, 3, 1).filter(history => history.length > 0)
-      fc.assert(
+      await fc.assert(
         fc.property(histories, history => {
           const meant = /edn|json/.test(name) ? history.filter(one => !isCasMismatch(one)) : history
           const holds = linearizableByDefinition(meant, objectModels[model], objectModels[model].init())

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { checkInInvocationOrder } from '../../../../src/engine/check/linearization/invocation-order.ts'
 import { findGrowOnlySetConflict } from '../../../../src/engine/check/linearization/set-order.ts'
@@ -13,9 +13,9 @@ import { longHistories } from '../jepsen-forms.ts'
 const expectRight = (clash: History, history: History, model: ObjectModel, start: string) =>
   expect(clash.length === 0).toBe(linearizableByDefinition(history, model, start))
 
-test('the grow-only set check agrees with brute force, and the conflicting operations alone prove the violation', () => {
+test('the grow-only set check agrees with brute force, and the conflicting operations alone prove the violation', async () => {
   const model = objectModels.set
-  fc.assert(
+  await fc.assert(
     fc.property(randomHistory('set', 4, 2), fc.constantFrom('', '', '1'), (operations, initial) => {
       const clash = findGrowOnlySetConflict({ key: '', model, initial, operations })
       expectRight(clash, operations, model, initial)
@@ -28,11 +28,11 @@ test('the grow-only set check agrees with brute force, and the conflicting opera
   )
 })
 
-test('the check in invocation order agrees with brute force, and always decides a sequential history with all its answers', () => {
+test('the check in invocation order agrees with brute force, and always decides a sequential history with all its answers', async () => {
   const step = fc.record({ f: fc.constantFrom('r', 'w'), key: fc.constantFrom('x', 'y'), value: fc.nat(1) })
   const bodies = fc.array(fc.array(step, { maxLength: 3 }), { minLength: 6, maxLength: 6 })
   const model = multiRegisterModel(0)
-  fc.assert(
+  await fc.assert(
     fc.property(randomHistory('register', 2, 3, 1), bodies, (singles, steps) => {
       const history = singles.map((one, at): Operation => {
         const input = steps[at] ?? []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../../src/engine/check/linearizable.ts'
 import { rankOperations } from '../../../../src/engine/check/linearization/ranked-operation.ts'
@@ -14,12 +14,12 @@ const searchFor = (history: History, model: ObjectModel, starts: readonly string
 
 describe('asking which write each read saw agrees with the definition', () => {
   for (const [at, name] of (['register', 'mutex'] as const).entries()) {
-    test(`on a ${name}, with any start value and in slices of any size`, () => {
+    test(`on a ${name}, with any start value and in slices of any size`, async () => {
       const model = objectModels[name]
       const states = name === 'mutex' ? ['"free"', '"held"'] : ['null', '0', '1']
       const starts = fc.subarray(states, { minLength: 1 })
       const counts = { found: 0, none: 0 }
-      fc.assert(
+      await fc.assert(
         fc.property(randomHistory(name, 4, 3), starts, fc.integer({ min: 1, max: 20 }), (history, from, slice) => {
           const expected = from.some(start => linearizableByDefinition(history, model, start)) ? 'found' : 'none'
           counts[expected] += 1
@@ -55,8 +55,8 @@ describe.runIf(sweepsAreWhole)(
       ['800 operations, a sixth of them without an answer', atomicHistory(80, 10, 800)],
     ] as const
     for (const [name, histories] of cases) {
-      test(name, () => {
-        for (const history of fc.sample(histories, { seed: 7, numRuns: 15 })) {
+      test(name, async () => {
+        for (const history of await fc.sample(histories, { seed: 7, numRuns: 15 })) {
           const verdict = checkLinearizable(history, objectModels.register, { budget: 100_000 })
           expect(verdict.answer).toBe('holds')
           expect(checkLinearizable(spoiled(history), objectModels.register, { budget: 100_000 }).answer).not.toBe(

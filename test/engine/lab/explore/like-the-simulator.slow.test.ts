@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { LocalTransitionCache } from '../../../../src/engine/lab/explore/local-transition-cache.ts'
 import { createSearchOrigin } from '../../../../src/engine/lab/explore/search-origin.ts'
@@ -82,7 +82,7 @@ const machine = fc.record({
   clock: fc.record({ offsetUs: fc.constantFrom(0, 700), ratePpm: fc.constantFrom(0, 250_000, -200_000) }),
 })
 
-test('crashes, syncs and timers mean the same to the explorer as to the simulator', () => {
+test('crashes, syncs and timers mean the same to the explorer as to the simulator', async () => {
   const moves = fc.array(fc.tuple(move, fc.nat(4)), { maxLength: 25, size: 'max' })
   const property = fc.property(machine, moves, (node, script) => {
     const stage = new Theatre({ nodes: 1, node })
@@ -100,7 +100,7 @@ test('crashes, syncs and timers mean the same to the explorer as to the simulato
       compareAfter(pauseMs)
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 150 })
+  await fc.assert(property, { seed: 1, numRuns: 150 })
 })
 
 test('syncs that are under way when a search begins finish in order, at their time', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { messageId, nodeId } from '../../../../src/engine/kernel/ids.ts'
 import type { Json } from '../../../../src/engine/kernel/json.ts'
@@ -181,8 +181,8 @@ const when: fc.Arbitrary<CommandTiming> = fc.oneof(
 )
 
 describe('the text of commands', () => {
-  it('reads back every command as it was printed', () => {
-    fc.assert(
+  it('reads back every command as it was printed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ do: command, when }), { maxLength: 4 }), commands => {
         expect(parseScript(formatScript(commands as ScheduledCommand[]))).toEqual(commands)
       }),
@@ -190,8 +190,8 @@ describe('the text of commands', () => {
     )
   })
 
-  it('reads back every condition as it was printed', () => {
-    fc.assert(
+  it('reads back every condition as it was printed', async () => {
+    await fc.assert(
       fc.property(condition, one => {
         expect(parseCondition(formatCondition(one))).toEqual(one)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { LabSession } from '../../../../src/engine/lab/session/session.ts'
@@ -171,9 +171,9 @@ describe('the path panel', () => {
     })
   })
 
-  it('stays within any space, whatever its texts', () => {
+  it('stays within any space, whatever its texts', async () => {
     const texts = fc.constantFrom('', '日本語のログ', '\x1b[2J\n', 'w'.repeat(90))
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 160 }), fc.nat(20), (text, width, height) => {
         const label = { text }
         const lines = pathPanel({

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import { buildSimSpec } from '../../../../src/engine/lab/definition/lab-spec.ts'
@@ -48,9 +48,9 @@ test('the load balancer caps the availability of the redundant servers behind it
   expect(upShare(5, 0.99, 'any', 0.999)).toBeCloseTo(0.999, 8)
 })
 
-test('another component lowers availability in series and raises it in parallel, and a majority lies between', () => {
+test('another component lowers availability in series and raises it in parallel, and a majority lies between', async () => {
   const share = fc.double({ min: 0.01, max: 0.99999, noNaN: true })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 20 }), share, (parts, isUp) => {
       expect(upShare(parts + 1, isUp, 'all')).toBeLessThanOrEqual(upShare(parts, isUp, 'all') + 1e-12)
       expect(upShare(parts + 1, isUp, 'any')).toBeGreaterThanOrEqual(upShare(parts, isUp, 'any') - 1e-12)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '../../../../src/engine/kernel/trace.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
@@ -44,8 +44,8 @@ describe('the causal past and future', () => {
     expect(lightCone(trace, election).past).toContain(cut)
   })
 
-  it('are each other’s mirror: a is in the past of b exactly when b is in the future of a', () => {
-    fc.assert(
+  it('are each other’s mirror: a is in the past of b exactly when b is in the future of a', async () => {
+    await fc.assert(
       fc.property(fc.nat(trace.length - 1), fc.nat(trace.length - 1), (a, b) => {
         expect(lightCone(trace, a).future.has(b)).toBe(lightCone(trace, b).past.has(a))
       }),
@@ -53,8 +53,8 @@ describe('the causal past and future', () => {
     )
   })
 
-  it('agree with time: nothing of the past is later, and an event is in neither', () => {
-    fc.assert(
+  it('agree with time: nothing of the past is later, and an event is in neither', async () => {
+    await fc.assert(
       fc.property(fc.nat(trace.length - 1), at => {
         const { past, future } = lightCone(trace, at)
         expect([...past].every(index => index < at)).toBe(true)

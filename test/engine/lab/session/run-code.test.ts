@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
 import { resolveLab } from '../../../../src/engine/lab/resolve/resolve-lab.ts'
@@ -77,9 +77,9 @@ describe('a run code', () => {
     expect(again.findings.map(one => one.name)).toEqual(session.findings.map(one => one.name))
   })
 
-  it('is found damaged wherever a letter changed', () => {
+  it('is found damaged wherever a letter changed', async () => {
     const code = formatRunCode(raftLab, { seed: 7, settings: {}, commands: parseScript('p@500 w@1000'), endUs: null })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(code.length - 1), fc.constantFrom('a', '0', 'Z', ''), (at, letter) => {
         fc.pre(code[at] !== letter)
         const wrong = code.slice(0, at) + letter + code.slice(at + 1)
@@ -105,10 +105,10 @@ describe('a run code', () => {
     expect(labChangedNotice(code, raftLab)).toBeNull()
   })
 
-  it('keeps any path, and holds nothing that a shell acts on', () => {
+  it('keeps any path, and holds nothing that a shell acts on', async () => {
     const commands = parseScript(`${script} cut(n1|n2,n3)@1300`)
     const examples = [['my lab.yaml'], ['C:\\PROGRA~1\\lab.yaml'], ['100%25.yaml'], ['?.yaml']]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), id => {
         const code = formatRunCode({ ...raftLab, id }, { seed: 1, settings: {}, commands, endUs: null })
         expect(code).not.toMatch(/[^!-~]|['"`$\\|<>&^!;]/)

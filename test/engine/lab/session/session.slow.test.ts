@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Lab } from '../../../../src/engine/lab/definition/lab.ts'
 import { parseScript } from '../../../../src/engine/lab/language/script-text.ts'
@@ -68,8 +68,8 @@ describe.each([
   ['register', registerLab],
   ['watching', watchingLab],
 ])('a session of the %s lab', (_, lab) => {
-  it('goes through the same events on the screen as in a batch, whatever was pressed when', () => {
-    fc.assert(
+  it('goes through the same events on the screen as in a batch, whatever was pressed when', async () => {
+    await fc.assert(
       fc.property(
         fc.array(moves(lab), { minLength: 1, maxLength: 12 }),
         fc.integer({ min: 1, max: 5 }),
@@ -91,8 +91,8 @@ describe.each([
   ['register', registerLab],
   ['even', evenLab],
 ])('a session of the %s lab', (_, lab) => {
-  it('undoes and redoes any key press exactly', () => {
-    fc.assert(
+  it('undoes and redoes any key press exactly', async () => {
+    await fc.assert(
       fc.property(
         fc.array(moves(lab), { maxLength: 5 }),
         fc.constantFrom(...lab.keys.map(key => key.letter)),

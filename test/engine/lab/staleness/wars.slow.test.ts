@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   addToHistogram,
@@ -66,9 +66,9 @@ describe('the published figures of Bailis et al., VLDB 2012, for N=3 and R=W=1',
 })
 
 describe('a quorum store', () => {
-  it('has no stale reads where the quorums overlap', () => {
+  it('has no stale reads where the quorums overlap', async () => {
     const size = fc.integer({ min: 1, max: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(size, size, size, fc.nat(), (n, r, w, seed) => {
         fc.pre(r <= n && w <= n && r + w > n)
         const { freshCountByDelay, count } = runStalenessTrials(warsModelOfProfile('ymmr', n, r, w), seed, 0, 500)
@@ -120,7 +120,7 @@ describe('a percentile', () => {
 })
 
 describe('a table of quantiles', () => {
-  it('draws what the distribution says', () => {
+  it('draws what the distribution says', async () => {
     const distributions: readonly DurationDistributionMs[] = [
       41.3,
       { uniform: { min: 3, max: 9 } },
@@ -129,7 +129,7 @@ describe('a table of quantiles', () => {
       warsModelOfProfile('ymmr', 1, 1, 1).replicas[0]?.write ?? 0,
     ]
     const tables = distributions.map(createSamplingTable)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {
           const exact = Math.max(0, sampleDistributionMs(table.distribution, (word + 0.5) / 0x100000000))

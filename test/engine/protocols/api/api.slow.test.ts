@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createRequestId, nodeId } from '../../../../src/engine/kernel/ids.ts'
 import { apiServer, apiServerOptions } from '../../../../src/engine/protocols/api/api.ts'
@@ -156,10 +156,10 @@ describe('the encoded size of a response', () => {
     expect(size('sealed', 200_000)).toBeGreaterThan(200_000)
   })
 
-  test('never shrinks as the payload grows, and gzip always costs CPU time', () => {
+  test('never shrinks as the payload grows, and gzip always costs CPU time', async () => {
     const content = fc.constantFrom('json' as const, 'text' as const, 'base64' as const, 'sealed' as const)
     const size = fc.integer({ min: 1, max: 2_000_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(content, size, size, fc.boolean(), (what, a, b, gzip) => {
         const [small, large] = [Math.min(a, b), Math.max(a, b)].map(bytes =>
           estimateEncodingCost([{ content: what, bytes }], 'json', gzip),
@@ -174,7 +174,7 @@ describe('the encoded size of a response', () => {
   })
 })
 
-test('every page is answered whatever the switches and the delays, with what was in the store at some time since it was asked', () => {
+test('every page is answered whatever the switches and the delays, with what was in the store at some time since it was asked', async () => {
   const config = fc.record({
     items: fc.integer({ min: 1, max: 30 }),
     itemsPerCall: fc.integer({ min: 0, max: 7 }),
@@ -188,7 +188,7 @@ test('every page is answered whatever the switches and the delays, with what was
     delta: fc.boolean(),
   })
   const server = fc.record({ cores: fc.integer({ min: 0, max: 2 }), callUs: fc.integer({ min: 0, max: 900 }) })
-  fc.assert(
+  await fc.assert(
     fc.property(config, server, fc.integer({ min: 1, max: 1000 }), (client, own, seed) => {
       const lab = shop(
         client,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { bulkTransfer } from '../../../../src/engine/protocols/api/bulk.ts'
 import { Laboratory, type Setup } from '../../../support/laboratory.ts'
@@ -50,9 +50,9 @@ describe('a transfer', () => {
     expect(longestWay(lab)).toBeGreaterThan(180)
   })
 
-  test('never has more on the way than its window, whatever is lost', () => {
+  test('never has more on the way than its window, whatever is lost', async () => {
     const most = fc.integer({ min: 64_000, max: 400_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(most, fc.integer({ min: 1, max: 999 }), (windowBytes, seed) => {
         const lab = transfer(
           { windowBytes, totalBytes: 600_000 },

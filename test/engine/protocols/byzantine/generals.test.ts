@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import {
@@ -74,8 +74,8 @@ const traitorsAmong = (n: number, m: number) =>
     )
     .map(([who, how]) => Object.fromEntries(who.map((general, i) => [general, how[i] as string])))
 
-const theorem = (algorithm: 'oral' | 'signed', n: number, m: number, numRuns: number): void =>
-  fc.assert(
+const theorem = async (algorithm: 'oral' | 'signed', n: number, m: number, numRuns: number): Promise<void> =>
+  await fc.assert(
     fc.property(fc.nat(), order, traitorsAmong(n, m), (seed, given, traitors) => {
       // Replays and delays reach over the end of a round, which the paper's A2 and A3 allow a traitor.
       expect(wrong({ n, config: { algorithm, m, order: given }, traitors, seed })).toBeNull()
@@ -111,8 +111,8 @@ describe('OM(m), with oral messages', () => {
     [5, 1, 60],
     [7, 2, 60],
     [10, 3, 3],
-  ])('%i generals withstand %i traitors anywhere, whatever they do', (n, m, runs) => {
-    theorem('oral', n, m, runs)
+  ])('%i generals withstand %i traitors anywhere, whatever they do', async (n, m, runs) => {
+    await theorem('oral', n, m, runs)
   })
 
   test('three generals do not withstand one traitor (section 2)', () => {
@@ -166,8 +166,8 @@ describe('SM(m), with signatures', () => {
     [4, 2, 60],
     [5, 3, 40],
     [7, 5, 10],
-  ])('%i generals withstand %i traitors anywhere, whatever they do', (n, m, runs) => {
-    theorem('signed', n, m, runs)
+  ])('%i generals withstand %i traitors anywhere, whatever they do', async (n, m, runs) => {
+    await theorem('signed', n, m, runs)
   })
 
   test('without relaying, SM(0), a two-faced commander divides them', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId, type RequestId } from '../../../../src/engine/kernel/ids.ts'
 import type { Json } from '../../../../src/engine/kernel/json.ts'
@@ -70,8 +70,8 @@ describe.each(Object.keys(crdtDataTypes) as CrdtTypeName[])('a %s', type => {
   const items = stepsOf(type).map(steps => play(type, steps))
   const shown = (item: VersionedItem | null): Json => crdtDataTypes[type].valueOf(crdtChangesOf(item, type))
 
-  test('merges to the same in any order, in any groups, and however often', () => {
-    fc.assert(
+  test('merges to the same in any order, in any groups, and however often', async () => {
+    await fc.assert(
       fc.property(items, ([a = null, b = null, c = null]) => {
         expect(mergeCrdtItems(a, b)).toEqual(mergeCrdtItems(b, a))
         expect(mergeCrdtItems(mergeCrdtItems(a, b), c)).toEqual(mergeCrdtItems(a, mergeCrdtItems(b, c)))
@@ -81,8 +81,8 @@ describe.each(Object.keys(crdtDataTypes) as CrdtTypeName[])('a %s', type => {
     )
   })
 
-  test('with a single writer holds the last value written', () => {
-    fc.assert(
+  test('with a single writer holds the last value written', async () => {
+    await fc.assert(
       fc.property(fc.array(askedOf[type], { minLength: 1 }), all => {
         const [item = null] = play(
           type,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import { Choices } from '../../../support/choices.ts'
@@ -76,8 +76,8 @@ const isRight = (run: Laboratory): boolean => {
 
 const all: readonly Fault[] = ['pause', 'clock', 'cut', 'crash', 'late', 'copy', 'drop']
 
-test('with a fence no acknowledged addition is lost and none counts twice, whatever clocks, pauses and messages do', () => {
-  fc.assert(
+test('with a fence no acknowledged addition is lost and none counts twice, whatever clocks, pauses and messages do', async () => {
+  await fc.assert(
     fc.property(fc.nat({ max: 1e6 }), fc.boolean(), fc.constantFrom(0, 300, 1000), (seed, repeat, termMs) => {
       expect(isRight(play({ fence: 'all', termMs, holder: { repeat } }, all, seed))).toBe(true)
     }),
@@ -85,8 +85,8 @@ test('with a fence no acknowledged addition is lost and none counts twice, whate
   )
 })
 
-test('a lock that never expires is safe without fencing under pauses, clock faults and delays', () => {
-  fc.assert(
+test('a lock that never expires is safe without fencing under pauses, clock faults and delays', async () => {
+  await fc.assert(
     fc.property(fc.nat({ max: 1e6 }), seed => {
       const run = play({ termMs: 0 }, ['pause', 'clock', 'late', 'copy'], seed)
       expect(isRight(run)).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import type { MessageRecord } from '../../../../src/engine/kernel/trace.ts'
@@ -226,8 +226,8 @@ describe('with all switches on', () => {
   }
   const chance = fc.double({ min: 0, max: 0.6, noNaN: true })
 
-  test('each record is kept once and acknowledged, whatever is omitted, copied, overtaken or garbled', () => {
-    fc.assert(
+  test('each record is kept once and acknowledged, whatever is omitted, copied, overtaken or garbled', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 1e6 }), chance, chance, (seed, sends, receives) => {
         expect(end(all, seed, sends, receives)).toEqual({ kept: 12, oks: 12 })
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Laboratory } from '../../../support/laboratory.ts'
 import { lead, served, type Town, town } from './naming-lab.ts'
@@ -67,8 +67,8 @@ const ways: { readonly [name: string]: Town } = {
 const steps = fc.array(step, { minLength: 1, maxLength: 10 })
 const seeds = fc.integer({ min: 1, max: 1e6 })
 
-test.each(Object.keys(ways))('by %s: what succeeded was carried out, and what failed was not', name => {
-  fc.assert(
+test.each(Object.keys(ways))('by %s: what succeeded was carried out, and what failed was not', async name => {
+  await fc.assert(
     fc.property(steps, seeds, (faults, seed) => {
       const run = play(ways[name] as Town, faults, seed)
       const applied = new Set([...pods, 'mail'].flatMap(node => run.applied(node)))
@@ -82,11 +82,11 @@ test.each(Object.keys(ways))('by %s: what succeeded was carried out, and what fa
   )
 })
 
-test.each(Object.keys(ways))('by %s: callers that check the name give no order to another service', name => {
+test.each(Object.keys(ways))('by %s: callers that check the name give no order to another service', async name => {
   const way = ways[name] as Town
   const looks = { verify: true, trust: ['cart=n1', 'cart=n2', 'cart=n3', 'cart=lb'] }
   const setup = { ...way, app: { ...way.app, ...looks }, balancer: { ...way.balancer, ...looks } }
-  fc.assert(
+  await fc.assert(
     fc.property(steps, seeds, (faults, seed) => {
       expect(served(play(setup, faults, seed), 'mail')).toBe(0)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { buy, fact, OWNERS, path } from './domain-lab.ts'
 
@@ -117,14 +117,14 @@ describe('the rotation', () => {
     expect(buy(run)).toBe('ok')
   })
 
-  test('by evidence loses nothing whatever the zones, the windows and the first steps', () => {
+  test('by evidence loses nothing whatever the zones, the windows and the first steps', async () => {
     const hour = fc.integer({ min: 0, max: 23 })
     const owner = fc.record({
       zoneH: fc.integer({ min: -11, max: 13 }),
       windowFromH: hour,
       expandH: fc.integer({ min: 0, max: 60 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(owner, owner, owner), owners => {
         const special = Object.fromEntries(
           OWNERS.map((name, at) => {

@@ -150,7 +150,7 @@ describe('siblings', () => {
       const value = run.value('n1', key) ?? null
       const kept = new Set<unknown>(Array.isArray(value) ? value : [value])
       const explained = new Set(kept)
-      for (let grown = true; grown; ) {
+      for (let grown = true; grown;) {
         const before = explained.size
         for (const one of [...explained]) for (const older of overwritten.get(one) ?? []) explained.add(older)
         grown = explained.size > before

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import { quorumStore } from '../../../../src/engine/protocols/quorum/quorum.ts'
@@ -127,7 +127,7 @@ describe('a node without its disk', () => {
   })
 })
 
-test('acknowledged writes survive rolling disk losses if each node copies the data before it rejoins', () => {
+test('acknowledged writes survive rolling disk losses if each node copies the data before it rejoins', async () => {
   const step = fc.record({
     victim: fc.constantFrom('n1', 'n2', 'n3'),
     apart: fc.constantFrom('n1', 'n2', 'n3'),
@@ -153,7 +153,7 @@ test('acknowledged writes survive rolling disk losses if each node copies the da
     return { read: world.operation(read).output ?? 0, last }
   }
   let forgotten = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), steps => {
       const { read, last } = lastRead('copy-first', steps)
       expect(read).toBe(last)

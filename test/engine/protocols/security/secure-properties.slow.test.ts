@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Laboratory } from '../../../support/laboratory.ts'
 import { type WireSetup, wire } from './secure-lab.ts'
@@ -43,8 +43,8 @@ const bank = { freshness: 'both', windowMs: 1000, rememberMs: 1500, policy: ['al
 
 test.each(['none', 'box', 'any', 'checked'] as const)(
   'signed and fresh, each of her payments counts at most once and nothing else counts, over the channel "%s"',
-  channel => {
-    fc.assert(
+  async channel => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 14 }), fc.integer({ min: 1, max: 1e6 }), (steps, seed) => {
         const run = play({ channel, signed: true, bank }, steps, seed)
         const hers = run.history.filter(one => one.client === 'alice')

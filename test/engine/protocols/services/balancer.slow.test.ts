@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../../src/engine/kernel/ids.ts'
 import type { Json } from '../../../../src/engine/kernel/json.ts'
@@ -220,8 +220,8 @@ describe('the answers of several servers', () => {
   )
 })
 
-test('round-robin picks every healthy backend exactly once per round', () => {
-  fc.assert(
+test('round-robin picks every healthy backend exactly once per round', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 8 }), fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }), (n, out) => {
       const names = Array.from({ length: n }, (_, i) => nodeId(`n${i}`))
       const config = backendPoolOptions.withDefaults({ backends: names })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   backOffTimeout,
@@ -36,9 +36,9 @@ describe('RFC 6298', () => {
     expect(trip.rtoUs).toBe(200_000)
   })
 
-  test('it stays within its bounds, and above what answers take once they are steady', () => {
+  test('it stays within its bounds, and above what answers take once they are steady', async () => {
     const took = fc.integer({ min: 0, max: 3_000_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), took)), took, (before, steady) => {
         const trip = createRttEstimator(200)
         for (const [answered, us] of before) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../../../src/engine/check/linearizable.ts'
 import { objectModels } from '../../../../src/engine/check/model.ts'
@@ -110,10 +110,10 @@ describe('the overlay', () => {
     expect(detour(world, 'n3')).toBe('n1 via n2')
   })
 
-  test('delivers between two nodes exactly where one link or two in a row are left and the news can travel', () => {
+  test('delivers between two nodes exactly where one link or two in a row are left and the news can travel', async () => {
     const nodes = ['n1', 'n2', 'n3', 'n4']
     const pairs = everyPair(4)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(pairs, { maxLength: 8 }), dead => {
         const works = (a: string, b: string): boolean => !dead.includes(`${a} > ${b}`)
         const reaches = (from: string, to: string, seen: readonly string[] = []): boolean =>

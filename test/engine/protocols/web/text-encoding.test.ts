@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canEncode, decodeBytes, encodeText } from '../../../../src/engine/protocols/web/text-encoding.ts'
 
 const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder('utf-8', { ignoreBOM: true })
 
-test('UTF-8 is written as the platform writes it, and read back', () => {
-  fc.assert(
+test('UTF-8 is written as the platform writes it, and read back', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), text => {
       const bytes = encodeText(text, 'utf-8')
       expect(bytes).toEqual([...utf8.encode(text)])
@@ -16,8 +16,8 @@ test('UTF-8 is written as the platform writes it, and read back', () => {
   )
 })
 
-test('the decoder agrees with TextDecoder on which bytes are invalid UTF-8', () => {
-  fc.assert(
+test('the decoder agrees with TextDecoder on which bytes are invalid UTF-8', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 255 }), { maxLength: 6 }), bytes => {
       const strange = (text: string) => text.includes('\ufffd')
       expect(strange(decodeBytes(bytes, 'utf-8'))).toBe(strange(fromUtf8.decode(Uint8Array.from(bytes))))
@@ -26,9 +26,9 @@ test('the decoder agrees with TextDecoder on which bytes are invalid UTF-8', () 
   )
 })
 
-test('Latin-1 is one byte a letter, and any bytes are some text in it', () => {
+test('Latin-1 is one byte a letter, and any bytes are some text in it', async () => {
   expect(encodeText('Müller', 'latin-1')).toEqual([77, 252, 108, 108, 101, 114])
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 255 })), bytes => {
       expect(encodeText(decodeBytes(bytes, 'latin-1'), 'latin-1')).toEqual(bytes)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { labels, outcome, web } from './web-lab.ts'
 
@@ -26,8 +26,8 @@ describe('path MTU discovery', () => {
 })
 
 describe('transport', () => {
-  test('brings a message whole and once, whatever is lost, for any sizes', () => {
-    fc.assert(
+  test('brings a message whole and once, whatever is lost, for any sizes', async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           seed: fc.integer({ min: 1, max: 1e6 }),

@@ -1,4 +1,3 @@
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { lessonsAndChapters } from '../../../../src/course/catalogue/course.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
@@ -10,6 +9,7 @@ import { faultGoalOf } from '../../../../src/tui/screens/lesson/fault-keys.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { stringWidth } from '../../../../src/tui/terminal/width.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Choices } from '../../../support/choices.ts'
 import { sampled } from '../../../support/course-sample.ts'
 import { withoutOwnLetters } from '../../../support/own-letters.ts'
 import { sample, sweepSize } from '../../../support/sample.ts'
@@ -66,8 +66,8 @@ const expectCodeToReplay = trial => {
 }
 
 const tinker = (trial, seed) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2 * ACTIONS })
-  const pick = items => items[numbers.pop() % items.length]
+  const random = new Choices(seed)
+  const pick = items => random.of(items)
   let [page, pageBefore, savedBefore] = [trial.lesson, panesOf(trial), trial.events.length]
   for (let count = 1; count <= sweepSize({ whole: ACTIONS, sampled: 3 }); count++) {
     const [before, steps] = [panesOf(trial), experimentOf(trial)?.past.length ?? 0]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const KINDS = ['app', 'app', 'app', 'cache', 'queue', 'provider', 'database', 'balancer', 'relay']
 const WIRE_KINDS = ['call', 'call', 'call', 'call', 'optional', 'fallback', 'job', 'outbox']

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sequencePanel } from '../../../../src/tui/stage/diagram/sequence/sequence-panel.ts'
 import { lineWidth, plainText } from '../../../../src/tui/terminal/line.ts'
@@ -51,7 +51,7 @@ it('beyond ten lanes, the quietest share one, and their rows name them', () => {
   expect(draw(crowd, 118, 16).join('\n')).toMatch(/3 others.*charge, key A \(to bank\)/s)
 })
 
-it('every arrow joins its two lanes, and no label or name is cut', () => {
+it('every arrow joins its two lanes, and no label or name is cut', async () => {
   const row = fc.record({
     kind: fc.constantFrom('call', 'reply', 'error', 'store', 'crash'),
     ends: fc.tuple(fc.nat(99), fc.nat(99)),
@@ -101,7 +101,7 @@ it('every arrow joins its two lanes, and no label or name is cut', () => {
       }
     },
   )
-  fc.assert(property, { seed: 1, numRuns: 80 })
+  await fc.assert(property, { seed: 1, numRuns: 80 })
 })
 
 it('a cut is a wall between two lanes until it heals, and a lost message ends at it', () => {

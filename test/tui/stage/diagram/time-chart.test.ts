@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { timeChartPanel } from '../../../../src/tui/stage/diagram/chart/time-chart-panel.ts'
 import { lineWidth, paintLines, plainText } from '../../../../src/tui/terminal/line.ts'
@@ -88,7 +88,7 @@ it('a gap differs from a zero, and a spike survives in a column of many interval
   )
 })
 
-it('any chart stays within its size, and shows red exactly if something failed', () => {
+it('any chart stays within its size, and shows red exactly if something failed', async () => {
   const count = fc.oneof(fc.constant(0), fc.nat(3), fc.nat(5000))
   const time = fc.integer({ min: -5000, max: 90_000 })
   const marks = fc.record({
@@ -124,7 +124,7 @@ it('any chart stays within its size, and shows red exactly if something failed',
       list.some(([, , failed]) => failed > 0),
     )
   })
-  fc.assert(property, { seed: 1, numRuns: 60 })
+  await fc.assert(property, { seed: 1, numRuns: 60 })
 })
 
 it('a screen reader gets the stretches that differ', () => {

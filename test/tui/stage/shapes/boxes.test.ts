@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { boxesPanel } from '../../../../src/tui/stage/shapes/boxes.ts'
 import { serversPanel } from '../../../../src/tui/stage/shapes/servers.ts'
@@ -42,9 +42,9 @@ it('keeps the highlighted machine visible when not all fit, and counts the rest'
   expect(draw(7, 46, 7)[0]).toMatch(/^2 more.*n1.*n4.*n7/)
 })
 
-it('stays within any space, whatever its texts', () => {
+it('stays within any space, whatever its texts', async () => {
   const text = fc.constantFrom('', '日本語のログ', '\x1b[2J\n', 'w'.repeat(90))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(9), text, fc.integer({ min: 1, max: 160 }), fc.nat(20), (count, value, width, height) => {
       const lines = machines(count, value).draw(width, height, ascii)
       expect(lines.length).toBeLessThanOrEqual(height)

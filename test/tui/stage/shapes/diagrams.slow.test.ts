@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { BranchRow, TreeNode } from '../../../../src/engine/lab/panels/shapes/tree.ts'
 import type { Panel } from '../../../../src/tui/stage/panel.ts'
@@ -149,9 +149,9 @@ const text = fc
   .map(parts => parts.join(''))
 const items = fc.array(fc.record({ text, a: fc.nat(40), b: fc.nat(40) }), { minLength: 1, maxLength: 9 })
 
-it('every diagram stays in its room and lets no control character through', () => {
+it('every diagram stays in its room and lets no control character through', async () => {
   const ascii = createTheme({ colour: false, unicode: false })
-  fc.assert(
+  await fc.assert(
     fc.property(items, fc.integer({ min: 20, max: 154 }), fc.integer({ min: 1, max: 50 }), (all, width, height) => {
       const name = (i: number) => `${i}${all[i]!.text}`
       for (const panel of [

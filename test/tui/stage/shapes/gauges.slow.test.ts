@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Gauge } from '../../../../src/engine/lab/panels/shapes/gauges.ts'
 import { gaugesPanel } from '../../../../src/tui/stage/shapes/gauges.ts'
@@ -65,7 +65,7 @@ it('keeps the gauge in trouble, and counts those that do not fit', () => {
   expect(panelOf(gauges).draw(46, 3, ascii).map(plainText).join('\n')).toMatch(/^n0 .*\nn17 .*\nand 18 more$/)
 })
 
-it('stays within its room and prints no control characters, whatever the data', () => {
+it('stays within its room and prints no control characters, whatever the data', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '東', '\n', '\x1b'), maxLength: 50, size: 'max' })
   const [label, amount] = [fc.record({ text }), fc.nat(1000)]
   const parts = fc.array(fc.record({ amount, name: text, amountText: text }, { requiredKeys: ['amount'] }), {
@@ -91,5 +91,5 @@ it('stays within its room and prints no control characters, whatever the data', 
     expect([...lines, ...panel.describe(theme)].map(plainText).join('')).not.toMatch(/\p{Cc}/u)
     expect(panel.draw(width, 1000, theme)).toHaveLength(panel.heightRange(width).max)
   })
-  fc.assert(fits, { seed: 1, numRuns: 60 })
+  await fc.assert(fits, { seed: 1, numRuns: 60 })
 })

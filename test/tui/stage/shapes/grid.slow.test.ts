@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { GridShape } from '../../../../src/engine/lab/panels/shapes/grid.ts'
 import { gridPanel } from '../../../../src/tui/stage/shapes/grid.ts'
@@ -82,7 +82,7 @@ describe('the grid', () => {
     expect(draw({ ...shape, rows }, 46, 4).slice(1)).toEqual(['n1   [x]', 'last', '18 more rows'])
   })
 
-  it('stays within its room and sanitises any data', () => {
+  it('stays within its room and sanitises any data', async () => {
     const size = fc.constantFrom([58, 14], [46, 19], [46, 2], [154, 50])
     const fits = fc.property(anyGrid, size, fc.boolean(), (shape, [width, height], colour) => {
       const theme = createTheme({ colour, unicode: colour })
@@ -92,7 +92,7 @@ describe('the grid', () => {
       expect(Math.max(0, ...rows.map(lineWidth))).toBeLessThanOrEqual(width)
       expect([...rows, ...panel.describe(theme)].map(plainText).join('')).not.toMatch(/\p{Cc}/u)
     })
-    fc.assert(fits, { seed: 1, numRuns: 80 })
+    await fc.assert(fits, { seed: 1, numRuns: 80 })
   })
 })
 

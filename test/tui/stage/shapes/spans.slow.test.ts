@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SpansShape } from '../../../../src/engine/lab/panels/shapes/spans.ts'
 import { timeSpansPanel } from '../../../../src/tui/stage/shapes/spans.ts'
@@ -32,7 +32,7 @@ const shapes: fc.Arbitrary<SpansShape> = fc.record({
   isDense: fc.boolean(),
 })
 
-test('any spans stay within their room and hold no control characters', () => {
+test('any spans stay within their room and hold no control characters', async () => {
   const property = fc.property(shapes, fc.nat(154), fc.nat(50), fc.boolean(), (shape, width, height, colour) => {
     const theme = createTheme({ colour, unicode: colour })
     const lines = timeSpansPanel(shape).draw(width, height, theme)
@@ -40,7 +40,7 @@ test('any spans stay within their room and hold no control characters', () => {
     expect(Math.max(0, ...lines.map(lineWidth))).toBeLessThanOrEqual(width)
     expect([...lines, ...timeSpansPanel(shape).describe(theme)].map(plainText).join('')).not.toMatch(/\p{Cc}/u)
   })
-  fc.assert(property, { seed: 1, numRuns: 100 })
+  await fc.assert(property, { seed: 1, numRuns: 100 })
 })
 
 test('of too many bars, the pinned and the latest stay and the others are counted', () => {

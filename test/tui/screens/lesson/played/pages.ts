@@ -87,7 +87,7 @@ export const testPages = (id, course) => {
         expectDone()
         inEverySize(() => missing(trial, saidBy(trial)))
       }
-      if (task.kind === 'predict') for (trial.press('1'); trial.lesson.page === page; ) enter()
+      if (task.kind === 'predict') for (trial.press('1'); trial.lesson.page === page;) enter()
       else if (isMidRun(trial.lesson)) enter()
       else if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null) {
         const { input } = task.quiz
