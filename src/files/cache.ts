@@ -59,7 +59,7 @@ const evictOldest = (directory: string, extension: string, maxFiles: number): vo
   for (const { name } of files.slice(maxFiles)) fs.unlinkSync(path.join(directory, name))
 }
 
-/** Avoids the `recursive` option of `mkdirSync`, with which Node 20 loops forever in /proc and its like. */
+/** The `recursive` option of `mkdirSync` has no limit on the parents that it creates. */
 const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
   try {
     fs.mkdirSync(directory, { mode: 0o700 })

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
+import { mkdir, rm } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import type { LockOptions } from 'proper-lockfile'
 import { parseJsonWithComments } from '../../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, UnreadableFileError } from '../../files/read-file.ts'
-import { makeFolder } from './journal-file.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
 const MAX_FOLDERS = 20
@@ -41,7 +40,7 @@ export const recordRecentExerciseFolders = async (
   openedFolders: readonly string[],
 ): Promise<void> => {
   const { lock } = await import('proper-lockfile')
-  await makeFolder(configFolder)
+  await mkdir(configFolder, { recursive: true, mode: 0o700 })
     .then(() => lock(join(configFolder, 'exercise-folders'), LOCK_OPTIONS))
     .then(release => prepend(configFolder, openedFolders).finally(release))
     .catch(() => {})

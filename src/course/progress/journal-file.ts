@@ -118,7 +118,7 @@ export class JournalFile {
       return await open()
     } catch (error) {
       if (systemErrorCode(error) !== 'ENOENT') throw error
-      await makeFolder(dirname(this.#path), this.#fileSystem)
+      await this.#fileSystem.mkdir(dirname(this.#path), { recursive: true, mode: 0o700 })
       return open()
     }
   }
@@ -182,27 +182,3 @@ export class JournalFile {
 export const randomId = (): string => randomBytes(9).toString('base64url')
 
 const recordKeyOf = (record: JournalRecord): string => `${journalWriterIdOf(record)} ${record.id}`
-
-/**
- * Avoids mkdir's `recursive` option, which in Node 20 hides the real error in a read-only home folder, and loops for
- * ever on a folder under /proc.
- */
-export const makeFolder = async (
-  folder: string,
-  fileSystem: Pick<JournalFileSystem, 'mkdir'> = { mkdir },
-): Promise<void> => {
-  const make = async (): Promise<void> => {
-    try {
-      await fileSystem.mkdir(folder, { mode: 0o700 })
-    } catch (error) {
-      if (systemErrorCode(error) !== 'EEXIST') throw error
-    }
-  }
-  try {
-    await make()
-  } catch (error) {
-    if (systemErrorCode(error) !== 'ENOENT' || dirname(folder) === folder) throw error
-    await makeFolder(dirname(folder), fileSystem)
-    await make()
-  }
-}

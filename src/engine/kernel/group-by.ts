@@ -1,9 +1,3 @@
-/** Stands in for `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance. */
-export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, [Item, ...Item[]]> => {
-  const groups = new Map<Key, [Item, ...Item[]]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.get(key)?.push(item)) groups.set(key, [item])
-  }
-  return groups
-}
+/** `Map.groupBy`, with a type that says that no group is empty. Groups are in order of first appearance. */
+export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, [Item, ...Item[]]> =>
+  Map.groupBy(items, item => keyOf(item)) as Map<Key, [Item, ...Item[]]>

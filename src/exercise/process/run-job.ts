@@ -10,8 +10,7 @@ import { MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './limits.ts'
 const HEAP_FLAGS = [
   // V8's own limit is well above the watchdog's, so that the watchdog, which can cite a line, usually acts first.
   `--max-old-space-size=${2 * MAX_JUDGE_MEMORY_MB}`,
-  // Pin V8's young generation at 16 MB, its maximum in Node 20. Newer versions of Node let it grow until garbage alone
-  // reaches the watchdog's limit.
+  // Pin V8's young generation at 16 MB. Otherwise it grows until garbage alone reaches the watchdog's limit.
   '--min-semi-space-size=16',
   '--max-semi-space-size=16',
 ]

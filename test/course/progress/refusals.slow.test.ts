@@ -111,18 +111,15 @@ describe('an unusable journal path', () => {
     expect(readFileSync(directory, 'utf8')).toBe('something else')
   })
 
-  test.runIf(process.platform === 'linux')(
-    "under /proc, where Node's recursive mkdir never ends, is reported",
-    async () => {
-      const store = new ProgressStore({ directory: '/proc/nope/netsplit' })
-      expect(await store.append([happened('one')])).toEqual(unsaved(/cannot be created; set NETSPLIT_CONFIG_DIR/))
-    },
-  )
+  test.runIf(process.platform === 'linux')('under /proc is reported', async () => {
+    const store = new ProgressStore({ directory: '/proc/nope/netsplit' })
+    expect(await store.append([happened('one')])).toEqual(unsaved(/cannot be created; set NETSPLIT_CONFIG_DIR/))
+  })
 
   test('in a read-only home without a .config folder is reported', async () => {
     const home = freshHome()
     const fileSystem = faultyFileSystem((call, path) => {
-      if (call === 'mkdir' && path === join(home, '.config')) throw systemError('EROFS')
+      if (call === 'mkdir' && path.startsWith(join(home, '.config'))) throw systemError('EROFS')
     })
     const store = new ProgressStore({ directory: join(home, '.config', 'netsplit'), fileSystem })
     expect(await store.append([happened('one')])).toEqual(unsaved(/read-only/))

@@ -40,7 +40,7 @@ export const scaffoldLesson = async (folder: string, name: string): Promise<stri
   const lessonFolder = join(folder, lessonId)
   if (existsSync(lessonFolder)) throw new UsageError(`${quotedPath(lessonFolder)} already exists; choose another name`)
   try {
-    // mkdir's `recursive` option is avoided, because Node 20 then loops forever under /proc and similar file systems.
+    // Only the track's folder is made, so that a mistyped path does not grow a tree of folders.
     if (!existsSync(dirname(lessonFolder))) await mkdir(dirname(lessonFolder))
     await mkdir(lessonFolder)
     for (const file of ['lesson.md', 'lab.yaml', 'quiz.yaml']) {

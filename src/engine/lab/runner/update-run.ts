@@ -88,8 +88,7 @@ export const endRun = (run: RunState): void => {
 }
 
 /**
- * This and all that it calls run for every event. Avoid `flatMap` there, and adding a field after a spread
- * (`{ ...old, added }`): in Node 20 they take 10 to 20 times as long as `filter` or a literal.
+ * This and all that it calls run for every event. Avoid `flatMap` there, which takes ten times as long as `filter`.
  */
 export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants

@@ -80,8 +80,7 @@ const call = (context: JobContext, instruction: Instruction, task: Task, to: Nod
     step: instruction.id,
     retry: task.retries,
   }
-  // A spread would take Node 20 several times as long.
-  out.send(to, Object.assign(message, content))
+  out.send(to, { ...message, ...content })
   const caller = callerFor(memory, step)
   const name = taskNameOf(context, instruction)
   const sent = { number: attempt, to, generation: caller.retry.generation }

@@ -130,7 +130,6 @@ export const abortedIndexOf = (output: Json): number | undefined => fieldsOf(out
 /** In the answer to a transaction: what one of its writes found. */
 export const valueBefore = (output: Json, index: number): Json | undefined => fieldsOf(fieldsOf(output)[index]).from
 
-/** Spelled out, because Node 20 takes microseconds to add a field to an object that was made by spreading. */
 export const createJob = ({ from, call, arrivedUs }: WorkQueueJob): Job => {
   const handover = handoverIn(call.input) ?? {}
   const {

@@ -9,30 +9,16 @@ import {
   installSimulatedTime,
   installStructuredClone,
 } from './globals.ts'
-import {
-  installConsumingIteratorHelpers,
-  installDisposeSymbols,
-  installIteratorGlobal,
-  installLazyIteratorHelpers,
-  installSetMethods,
-  installStaticMethodPolyfills,
-  removeUnsupportedBuiltIns,
-} from './language.ts'
 import { findModuleFactory, toImportableModule } from './node-modules.ts'
 import type { RealmHost } from './realm-host.ts'
 import { installTextEncoding } from './text.ts'
+import { removeUnsupportedBuiltIns } from './unsupported-built-ins.ts'
 
 const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
-  installDisposeSymbols,
   installSimulatedDateFormat,
   forbidAtomicsWait,
   hideGarbageCollection,
-  installStaticMethodPolyfills,
-  installSetMethods,
-  installLazyIteratorHelpers,
-  installConsumingIteratorHelpers,
-  installIteratorGlobal,
   installSimulatedTime,
   installSeededRandomness,
   installConsole,

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { inspect, types } from 'node:util'
+import { inspect } from 'node:util'
 
 // Exercise code runs in a realm, a `node:vm` context with its own globals. The `install...` functions and module
 // factories in this folder are evaluated inside the realm from their source text, so that their objects and promises
@@ -43,7 +43,6 @@ export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   TextDecoder,
   atob,
   btoa,
-  isError: types.isNativeError,
   describe: (value: unknown): string => inspect(value, { breakLength: Infinity, customInspect: false }),
   assert: (): typeof import('node:assert') => lazyRequire('node:assert'),
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),

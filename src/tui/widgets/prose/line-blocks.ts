@@ -3,8 +3,7 @@ import { blankLine, type Line, line, lineWidth, plainText } from '../../terminal
 /** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
 export type LineBlock = readonly Line[]
 
-/** In Node 20, `flat` takes over ten times as long, which shows when each frame joins a long story. */
-export const joinBlocks = (blocks: readonly LineBlock[]): LineBlock => ([] as LineBlock).concat(...blocks)
+export const joinBlocks = (blocks: readonly LineBlock[]): LineBlock => blocks.flat()
 
 export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
   joinBlocks(blocks.map(block => (block.length === 0 ? [] : [blankLine, ...block]))).slice(1)
