@@ -1,8 +1,8 @@
 'use strict'
 
 // Runs the program through V8's code cache, which halves the start. A cache fits one version of Node on one platform,
-// so the first run makes it, in the user's cache directory. The bundle is CommonJS because the only stable API for a
-// code cache in Node 20 is `vm.Script`, which cannot run an ES module.
+// so the first run makes it, in the user's cache directory. The bundle is CommonJS because `vm.Script`, which lets
+// us choose when the cache is made and for which use, cannot run an ES module.
 const fs = require('node:fs')
 const path = require('node:path')
 const vm = require('node:vm')

@@ -2,12 +2,10 @@
 // CommonJS, and in words that the oldest Node understands: it must live to say that it is too old.
 'use strict'
 
-const [major, minor] = process.versions.node.split('.').map(Number)
-if (major > 20 || (major === 20 && minor >= 19)) {
+// Bun claims a version of Node that says nothing about its own features.
+if (process.versions.bun || Number.parseInt(process.versions.node, 10) >= 26) {
   require('./load.js')
 } else {
-  process.stderr.write(
-    `netsplit needs Node 20.19 or later and this is ${process.versions.node}: see https://nodejs.org\n`,
-  )
+  process.stderr.write(`netsplit needs Node 26 or later and this is ${process.versions.node}: see https://nodejs.org\n`)
   process.exitCode = 2
 }

@@ -10,7 +10,7 @@ const folder = resolve(process.env.INIT_CWD ?? '.', process.argv[2] ?? 'netsplit
 
 const START_HERE = `netsplit teaches how distributed systems behave.
 
-You need Node 20.19 or later, and nothing else. Open a terminal in this folder and type:
+You need Node 26 or later, and nothing else. Open a terminal in this folder and type:
 
     node netsplit
 

@@ -1,6 +1,6 @@
 // npm runs this after `npm ci`, before it packs, and when it installs from git or from a folder.
-// With --global, npm 10 and 11 do so without installing the development dependencies. Fetching them here is no cure:
-// npm would leave a link to its deleted clone, and with --install-links, npm 10 cannot install a second time.
+// With --global, npm 11 does so without installing the development dependencies. Fetching them here is no cure:
+// npm would leave a link to its deleted clone.
 const hasBuildTools = () => {
   try {
     return Boolean(import.meta.resolve('esbuild'))

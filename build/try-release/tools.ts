@@ -1,5 +1,5 @@
 import { existsSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { createSandbox, run, Skip } from './sandbox.ts'
 
 const fetched = new Map<string, string>()
@@ -37,19 +37,10 @@ const condaNode = (scratch: string, name: string, args: readonly string[], binar
   return existsSync(node) ? node : undefined
 }
 
-/** The folder of a Node that this version of npm supports. */
-export const nodeForNpm = (scratch: string, npmMajor: number): string => {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-  if (npmMajor < 12 || major >= 26 || (major === 24 && minor >= 15)) return dirname(process.execPath)
-  const node = nodeNamedBy('NEWER_NODE') ?? condaNode(scratch, 'node-24', ['nodejs>=24.15,<25'], 'bin/node')
-  if (node) return dirname(node)
-  throw new Skip('npm 12 needs a newer Node; set NEWER_NODE to a node of 24.15 or later, or install micromamba')
-}
-
 /** A node.exe with npm beside it, as in the zip file from nodejs.org. */
 export const windowsNode = (scratch: string): string => {
   const node =
-    nodeNamedBy('WINDOWS_NODE') ?? condaNode(scratch, 'windows-node', ['--platform', 'win-64', 'nodejs=22'], 'node.exe')
+    nodeNamedBy('WINDOWS_NODE') ?? condaNode(scratch, 'windows-node', ['--platform', 'win-64', 'nodejs=26'], 'node.exe')
   if (node) return node
   throw new Skip('no Node for Windows; set WINDOWS_NODE to node.exe in a zip from nodejs.org, or install micromamba')
 }

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { readmeInstalls } from './readme-installs.ts'
 import { createSandbox, expectExit, mustRun, run, type Sandbox } from './sandbox.ts'
 import { type Netsplit, smokeTest } from './smoke-test.ts'
-import { fetchPackage, nodeForNpm } from './tools.ts'
+import { fetchPackage } from './tools.ts'
 import { createWineSandbox, runInWine, windowsPath } from './wine.ts'
 
 /** One way to install and start the release. */
@@ -15,7 +15,7 @@ export interface Trial {
   readonly run: (scratch: string, version: string) => string
 }
 
-const NPM_MAJORS = [10, 11, 12]
+const NPM_MAJORS = [11, 12]
 
 /** npm 12 refuses git URLs without this flag. */
 const ALLOW_GIT = '--allow-git=all'
@@ -75,8 +75,7 @@ const npmTrial = (major: number, installer: Installer, source: Source | 'readme'
   name: `npm${major} ${installer} ${source}`,
   run: (scratch, version) => {
     const command = installCommand(installer, source, version)
-    const node = nodeForNpm(scratch, major)
-    const sandbox = createSandbox(scratch, [fetchPackage(scratch, 'npm', `${major}`), node])
+    const sandbox = createSandbox(scratch, [fetchPackage(scratch, 'npm', `${major}`), dirname(process.execPath)])
     const netsplit = NPM_INSTALLERS[installer].install(sandbox, command, version)
     smokeTest(launcher(sandbox, [netsplit]), sandbox.cwd, version)
     return versionsOf(sandbox, 'npm', 'node')

@@ -43,7 +43,7 @@ const KEY_TABLE = [
 
 const howToInstall = ({ handedOutFiles }: WorkshopContext, { paragraph, code }: SheetFormat): readonly string[] => [
   paragraph(
-    'Try it before the workshop, and quit with q. If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
+    'Try it before the workshop, and quit with q. If the command is not found, you need Node.js 26 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
   ),
   code(`  npm install -g ./netsplit-${version}.tgz --ignore-scripts`),
   paragraph(
