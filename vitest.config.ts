@@ -33,6 +33,8 @@ const project = (test: TestUserConfig) => ({
   envPrefix: [],
   test: {
     pool: 'forks',
+    // The modules of src/ name this run's bundle, so those of an earlier run are of no use.
+    fsModuleCache: false,
     setupFiles: ['test/support/setup.ts'],
     // The timeouts are only for what hangs: on a busy machine a test may take many times as long as on a quiet one.
     testTimeout: 1_200_000,
