@@ -5,11 +5,14 @@ import { stringWidth } from '../../../src/tui/terminal/width.ts'
 
 /** Ends a style that a text has left open. */
 const PLAIN = '\x1b[m'
+const RESET = '\x1b[0m'
 
 /** Puts one text on the rows; false where it does not lie to the right of all that is there. */
 const append = (rows, ends, clip, { x, y, text, transformers }) => {
-  const { x1 = 0, x2 = Infinity, y1 = 0, y2 = Infinity } = clip ?? {}
-  if (x < Math.max(0, x1) || y < Math.max(0, y1)) return false
+  const { x1, x2, y1, y2 } = clip
+  if (x < x1 || y < y1) return false
+  // Ink rewrites a reset, so that the styles which the transformers add outlast it.
+  if (text.includes(RESET)) return false
   const lines = text.split('\n')
   for (let index = 0; index < lines.length && y + index < Math.min(rows.length, y2); index++) {
     const row = y + index
@@ -18,7 +21,11 @@ const append = (rows, ends, clip, { x, y, text, transformers }) => {
     const used = ends[row].x + stringWidth(ends[row].shown)
     if (x < used) return false
     let shown = lines[index]
-    if (x + stringWidth(shown) > x2) shown = sliceAnsi(shown, 0, Math.max(0, x2 - x))
+    if (x + stringWidth(shown) > x2) {
+      shown = sliceAnsi(shown, 0, Math.max(0, x2 - x))
+      // The cut has met a wide character, or the text begins beyond it.
+      if (x + stringWidth(shown) !== x2) return false
+    }
     for (const transform of transformers) shown = transform(shown, index)
     rows[row] += ' '.repeat(x - used) + shown + (shown.includes('\x1b') ? PLAIN : '')
     ends[row] = { x, shown }
@@ -26,13 +33,22 @@ const append = (rows, ends, clip, { x, y, text, transformers }) => {
   return true
 }
 
+const UNCLIPPED = { x1: 0, x2: Infinity, y1: 0, y2: Infinity }
+
+const intersect = (outer, { x1 = 0, x2 = Infinity, y1 = 0, y2 = Infinity }) => ({
+  x1: Math.max(outer.x1, x1),
+  x2: Math.min(outer.x2, x2),
+  y1: Math.max(outer.y1, y1),
+  y2: Math.min(outer.y2, y2),
+})
+
 /** Null for the rare frame in which one text covers another, or is cut on the left or above. */
 const joinRows = ({ height, operations }) => {
   const rows = new Array(height).fill('')
   const ends = new Array(height).fill({ x: 0, shown: '' })
-  const clips = []
+  const clips = [UNCLIPPED]
   for (const operation of operations) {
-    if (operation.type === 'clip') clips.push(operation.clip)
+    if (operation.type === 'clip') clips.push(intersect(clips.at(-1), operation.clip))
     else if (operation.type === 'unclip') clips.pop()
     else if (!append(rows, ends, clips.at(-1), operation)) return null
   }
