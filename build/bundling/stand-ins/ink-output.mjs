@@ -11,8 +11,6 @@ const RESET = '\x1b[0m'
 const append = (rows, ends, clip, { x, y, text, transformers }) => {
   const { x1, x2, y1, y2 } = clip
   if (x < x1 || y < y1) return false
-  // Ink rewrites a reset, so that the styles which the transformers add outlast it.
-  if (text.includes(RESET)) return false
   const lines = text.split('\n')
   for (let index = 0; index < lines.length && y + index < Math.min(rows.length, y2); index++) {
     const row = y + index
@@ -26,7 +24,10 @@ const append = (rows, ends, clip, { x, y, text, transformers }) => {
       // The cut has met a wide character, or the text begins beyond it.
       if (x + stringWidth(shown) !== x2) return false
     }
+    const untransformed = shown
     for (const transform of transformers) shown = transform(shown, index)
+    // Ink rewrites a reset, so that the styles which a transformer adds outlast it.
+    if (shown !== untransformed && untransformed.includes(RESET)) return false
     rows[row] += ' '.repeat(x - used) + shown + (shown.includes('\x1b') ? PLAIN : '')
     ends[row] = { x, shown }
   }
