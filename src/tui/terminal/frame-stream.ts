@@ -23,11 +23,9 @@ const END_UPDATE = '\x1b[?2026l'
  * This stream passes on only the rows that changed, as one synchronized update. Under backpressure it drops
  * intermediate frames, and writes the latest frame when the terminal has drained.
  *
- * Ink's own `incrementalRendering` does not apply to a screen that fills the terminal. Ink 6.8 then clears the terminal
- * and its scrollback and writes everything again: 4,866 bytes at 120x40 for one changed row, which needs about 140. A
- * screen that is one row shorter is updated by rows, but Ink erases to the end of each, which deletes the last cell of
- * a full row. Ink also limits the frames to 30 a second, so a key can wait for the next, and it keeps writing to a
- * terminal that has fallen behind.
+ * Ink's own `incrementalRendering` is not enough. On Windows, it clears a screen that fills the terminal for every
+ * frame. Ink also limits the frames to 30 a second, so a key can wait for the next, and it keeps writing to a terminal
+ * that has fallen behind.
  */
 export class FrameStream extends EventEmitter {
   /** False, because Ink would otherwise write cursor sequences between the frames. */

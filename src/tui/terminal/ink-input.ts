@@ -7,9 +7,9 @@ const SEQUENCES: { readonly [key: string]: string } = { up: '\x1b[A', down: '\x1
  * The stream that Ink gets as its standard input. Only `KeyReader` reads the terminal, and the keys for menus are
  * passed on to Ink through this stream, one at a time.
  *
- * Ink 6.8 cannot be left to read the terminal. It takes several letters that arrive together for one key, splits an
- * escape sequence that arrives slowly, and throws on some that it does not know. It also passes pasted text and mouse
- * reports on as typing, and here nearly every letter is a command.
+ * Ink cannot be left to read the terminal. It takes several letters that arrive together for one key, and waits only
+ * 20 ms for the rest of an escape sequence. It also passes the terminal's report of its colour on as typing, and here
+ * nearly every letter is a command.
  */
 export class InkInput extends EventEmitter {
   readonly isTTY = true
