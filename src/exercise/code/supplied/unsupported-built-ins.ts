@@ -17,6 +17,7 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(Intl, 'DurationFormat')
   remove(Intl.Locale.prototype, 'firstDayOfWeek getCalendars getCollations getHourCycles getNumberingSystems')
   remove(Intl.Locale.prototype, 'getTextInfo getTimeZones getWeekInfo')
+  remove(Iterator, 'concat')
   remove(JSON, 'isRawJSON rawJSON')
   for (const { prototype } of [Map, WeakMap]) remove(prototype, 'getOrInsert getOrInsertComputed')
   remove(Math, 'f16round sumPrecise')
