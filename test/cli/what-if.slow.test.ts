@@ -21,6 +21,13 @@ describe('run --what-if', () => {
     expect([pairs(outcomes.before), pairs(outcomes.after)]).toEqual([JSON.parse(before), JSON.parse(after)])
   })
 
+  it('ends with its case, although the operated machine would go on choosing', async () => {
+    const page = ['run', 'challenges/crashed-or-slow', '--page', 'be-the-monitor']
+    const { out } = await netsplit([...page, ...whatIf('crash(f1)@1000')])
+    expect(out).toMatch(/False alarms +0 +0, as before/)
+    expect(out).not.toMatch(/cut off|not chosen/)
+  })
+
   it('prints the results, and the new and vanished lines of the story', async () => {
     const { out, exit } = await netsplit([...HOTEL, ...whatIf('crash(n5)@450')])
     expect(exit).toBe(0)

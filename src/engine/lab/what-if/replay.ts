@@ -51,8 +51,12 @@ const MAX_EVENTS = 200_000
 const MAX_GROWTH = 10
 const MIN_EVENT_LIMIT = 20_000
 
+/** An operated machine's choices are its own work, and may go on for ever. */
+const isIntervention = (cause: TraceEvent['cause']): boolean =>
+  cause.type === 'act' && cause.kind !== 'choose' && cause.kind !== 'undecided'
+
 const isFromOutside = ({ cause, effects }: TraceEvent): boolean =>
-  cause.type === 'act' || cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
+  isIntervention(cause) || cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
 /** A monitor's probes never end, so no story waits for them. */
 const servesRequest = ({ op }: MessageInfo): boolean => Boolean(op && !isProbe(op))
@@ -110,7 +114,7 @@ class Activity {
     if (isFromOutside(event)) this.outsideUs = atUs
     if (appliesWrite(event)) this.appliedUs = atUs
     if (cause.type === 'deliver' && servesRequest(cause.message.info)) this.deliveredUs = atUs
-    if (cause.type === 'act') this.faultUs = atUs
+    if (isIntervention(cause)) this.faultUs = atUs
   }
 }
 
