@@ -58,7 +58,7 @@ const joinRows = ({ height, operations }) => {
 
 /**
  * Ink takes each text of a frame apart into characters, and this joins the texts as they are. With Ink's own, the
- * median key on a walk through a lesson takes 0.53 times as long as `node -e 0`, and with this one 0.32 times.
+ * median page turn takes 0.52 times as long as `node -e 0`, and a key in the sandbox twice as long as with this one.
  */
 export default class Output extends InkOutput {
   get() {
