@@ -7,7 +7,7 @@ import { stringWidth } from '../../../src/tui/terminal/width.ts'
 const PLAIN = '\x1b[m'
 const RESET = '\x1b[0m'
 
-/** Puts one text on the rows; false where it does not lie to the right of all that is there. */
+/** Puts one text on the rows; false if that takes Ink's own work on characters. */
 const append = (rows, ends, clip, { x, y, text, transformers }) => {
   const { x1, x2, y1, y2 } = clip
   if (x < x1 || y < y1) return false
@@ -43,7 +43,7 @@ const intersect = (outer, { x1 = 0, x2 = Infinity, y1 = 0, y2 = Infinity }) => (
   y2: Math.min(outer.y2, y2),
 })
 
-/** Null for the rare frame in which one text covers another, or is cut on the left or above. */
+/** Null for the rare frame that needs Ink's own Output, as when one text covers another or is cut on the left. */
 const joinRows = ({ height, operations }) => {
   const rows = new Array(height).fill('')
   const ends = new Array(height).fill({ x: 0, shown: '' })
