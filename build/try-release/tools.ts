@@ -29,18 +29,18 @@ const nodeNamedBy = (variable: string): string | undefined => {
   return path
 }
 
-/** Installs conda-forge's Node as `scratch/name`, once. Returns undefined if micromamba is missing or fails. */
-const condaNode = (scratch: string, name: string, args: readonly string[], binary: string): string | undefined => {
-  const node = join(scratch, name, binary)
+/** Installs conda-forge's Node for Windows under `scratch`, once. Undefined if micromamba is missing or fails. */
+const condaNode = (scratch: string): string | undefined => {
+  const prefix = join(scratch, 'windows-node')
+  const node = join(prefix, 'node.exe')
   const create = ['micromamba', 'create', '--yes', '--quiet', '--override-channels', '--channel', 'conda-forge']
-  if (!existsSync(node)) run(createSandbox(scratch), [...create, '--prefix', join(scratch, name), ...args])
+  if (!existsSync(node)) run(createSandbox(scratch), [...create, '--prefix', prefix, '--platform=win-64', 'nodejs=26'])
   return existsSync(node) ? node : undefined
 }
 
 /** A node.exe with npm beside it, as in the zip file from nodejs.org. */
 export const windowsNode = (scratch: string): string => {
-  const node =
-    nodeNamedBy('WINDOWS_NODE') ?? condaNode(scratch, 'windows-node', ['--platform', 'win-64', 'nodejs=26'], 'node.exe')
+  const node = nodeNamedBy('WINDOWS_NODE') ?? condaNode(scratch)
   if (node) return node
-  throw new Skip('no Node for Windows; set WINDOWS_NODE to node.exe in a zip from nodejs.org, or install micromamba')
+  throw new Skip('micromamba is missing or has no Node 26 for Windows; set WINDOWS_NODE to node.exe from nodejs.org')
 }
