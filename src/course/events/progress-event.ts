@@ -4,6 +4,15 @@ import type { Certainty, QuizAnswer } from '../questions/grade.ts'
 /** Events with a higher `v` are kept but ignored. */
 export const PROGRESS_EVENT_VERSION = 1
 
+/** What the learner did in a try that lost. */
+export type FailedTry = {
+  readonly goal: string
+  /** In order. At a machine they are the ids of its choices, and otherwise commands as a lab file writes them. */
+  readonly choices: readonly string[]
+  /** The value of each switch of the page, by the knob's name. */
+  readonly settings?: Readonly<Record<string, string>>
+}
+
 /** Journals store these field names, so none can change. */
 export type NewProgressEvent =
   | {
@@ -48,6 +57,8 @@ export type NewProgressEvent =
     }
   /** `code` is the run code of the run that reached the goal. */
   | { readonly kind: 'goal-reached'; readonly lesson: string; readonly goal: string; readonly code: string }
+  /** Recorded only while the goal is open. */
+  | ({ readonly kind: 'try-failed'; readonly lesson: string } & FailedTry)
   | {
       readonly kind: 'puzzle-solved'
       readonly lesson: string
@@ -159,6 +170,8 @@ const isCount: Check = value => typeof value === 'number' && Number.isSafeIntege
 const isCertainty: Check = value => value === 1 || value === 2 || value === 3
 const isBoolean: Check = value => typeof value === 'boolean'
 const isCounts: Check = value => Array.isArray(value) && value.every(isCount)
+const isTexts: Check = value => Array.isArray(value) && value.every(isText)
+const isTextsByName: Check = value => typeof value === 'object' && value !== null && isTexts(Object.values(value))
 
 const optional =
   (check: Check): Check =>
@@ -203,6 +216,7 @@ const FIELD_CHECKS: ChecksByKind = {
   },
   observed: { lesson: isText, prediction: isText, truth: optional(isText) },
   'goal-reached': { lesson: isText, goal: isText, code: isText },
+  'try-failed': { lesson: isText, goal: isText, choices: isTexts, settings: optional(isTextsByName) },
   'puzzle-solved': { lesson: isText, moves: isCount, code: isText, watched: optional(isBoolean) },
   'exercise-judged': { exercise: isText, rule: value => value === null || isText(value) },
   'exercise-opened': { exercise: isText },
@@ -218,7 +232,7 @@ const FIELD_CHECKS: ChecksByKind = {
   'incident-attempted': {
     lesson: isText,
     incident: isText,
-    steps: value => Array.isArray(value) && value.every(isText),
+    steps: isTexts,
     tips: isCount,
     evidence: isCounts,
   },

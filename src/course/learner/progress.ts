@@ -45,6 +45,8 @@ export interface QuestionProgress {
 
 export type IncidentAttempt = Extract<ProgressEvent, { kind: 'incident-attempted' }>
 
+export type FailedTryEvent = Extract<ProgressEvent, { kind: 'try-failed' }>
+
 export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
@@ -68,6 +70,8 @@ export interface LessonProgress {
   readonly predictions: ReadonlyMap<string, PredictionProgress>
   /** By goal id, the run code and the time (ISO 8601) of the first success. */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
+  /** By goal id, oldest first. A goal that was reached without any may have been reached before they were recorded. */
+  readonly failedTries: ReadonlyMap<string, readonly FailedTryEvent[]>
   readonly answers: ReadonlyMap<string, QuestionProgress>
   /** Counts by goal or puzzle. Watching a puzzle's solution counts as one more tip after its last. */
   readonly tipsOpened: ReadonlyMap<string, number>
@@ -128,6 +132,7 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   isRewritten: false,
   predictions: new Map(),
   goals: new Map(),
+  failedTries: new Map(),
   answers: new Map(),
   tipsOpened: new Map(),
   tipsBeforeWin: new Map(),
@@ -144,6 +149,7 @@ const copyOf = (lesson: LessonProgress): MutableLessonProgress => ({
   pagesRead: [...lesson.pagesRead],
   predictions: new Map(lesson.predictions),
   goals: new Map(lesson.goals),
+  failedTries: new Map(lesson.failedTries),
   answers: new Map(lesson.answers),
   tipsOpened: new Map(lesson.tipsOpened),
   tipsBeforeWin: new Map(lesson.tipsBeforeWin),
@@ -267,6 +273,9 @@ const applyToLesson = (draft: MutableLessonProgress, event: Exclude<LessonEvent,
     case 'goal-reached':
       if (!draft.goals.has(event.goal)) draft.goals.set(event.goal, { code: event.code, at: event.at })
       noteWin(draft, event.goal)
+      return
+    case 'try-failed':
+      draft.failedTries.set(event.goal, draft.failedTries.get(event.goal)?.concat(event) ?? [event])
       return
     case 'puzzle-solved':
       noteWin(draft, PUZZLE_GOAL_ID, event.watched)

@@ -15,7 +15,7 @@ export const opensScreen = (effect: AppEffect): boolean =>
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
 /** These say only where the learner is, so a page turn or a changed design need not wait for the disk. */
-const UNTICKED_EVENTS: readonly NewProgressEvent['kind'][] = [
+const UNTICKED_EVENTS: readonly NewProgressEvent['kind', 'try-failed'][] = [
   'position',
   'page-read',
   'route-chosen',

@@ -13,6 +13,7 @@ import { isPlaying } from '../../../engine/player/playback-state.ts'
 import { describeSkippedMove, whyMoveIsRefused } from '../../../engine/player/refusals.ts'
 import type { Verdict } from '../../../engine/player/verdict.ts'
 import { editState } from '../../widgets/edit-state.ts'
+import { eventOfFailedTry, newFailedTry } from '../lesson/tasks/failed-try.ts'
 import { goalTaskOfPage } from '../lesson/tasks/kinds.ts'
 import {
   type ExperimentRun,
@@ -105,7 +106,7 @@ export const attackVerdictOf = memoizeLast(
 
 export const hasWonAttack = (state: ExperimentState): boolean => attackVerdictOf(state).kind === 'solved'
 
-/** Credits the page's goal, if its lab lets an experiment reach it. */
+/** Credits the page's goal, if its lab lets an experiment reach it, and records an attack that has lost. */
 export const judge = (transition: ExperimentTransition): ExperimentTransition => {
   const { state } = transition
   const { page, scene, plan } = state
@@ -115,7 +116,16 @@ export const judge = (transition: ExperimentTransition): ExperimentTransition =>
   if (!goal || !task || task.reached.includes(goal.id)) return transition
   const isAtStop = hasBegun(state) && !isUnderWay(state)
   const isWon = isAtStop && (isAttack(state) ? hasWonAttack(state) : hasWon(goal, session))
-  if (!isWon) return transition
+  if (!isWon) {
+    const inputs = { settings: plan.settings, commands: plan.acts.flatMap(({ commands }) => commands) }
+    const hasLost = isAtStop && isAttack(state) && attackVerdictOf(state).kind === 'lost'
+    const failed = hasLost && newFailedTry(page, goal, inputs, task.failedTries)
+    if (!failed) return transition
+    const recorded = editState(state, draft => {
+      Object.assign(draft.page.task, { failedTries: [...task.failedTries, failed] })
+    })
+    return { ...transition, state: recorded, events: [eventOfFailedTry(page, failed)] }
+  }
   const reached = [...task.reached, goal.id]
   const code = runCodeOf(scene, plan, session.nowUs, session.nowUs)
   return {

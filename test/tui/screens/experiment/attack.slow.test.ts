@@ -62,6 +62,12 @@ describe('a goal that takes faults', () => {
     expect(wins(trial)).toEqual([])
   })
 
+  it('records an attack that has lost, once, and none that is still open', () => {
+    const failures = ({ events }) => events.filter(({ kind }) => kind === 'try-failed')
+    expect(failures(play(open(), 'k 2 w space'))).toMatchObject([{ goal: 'twice', choices: ['crash(n2)', 'w'] }])
+    expect(failures(play(open(), 'k 1'))).toEqual([])
+  })
+
   it('does not count a run that its anyRun rules out', () => {
     const trial = play(open(3), 'w left left left left left left k 1 d 1')
     expect(wins(trial)).toEqual([])

@@ -1,3 +1,4 @@
+import type { FailedTry } from '../../../../course/events/progress-event.ts'
 import { lessonProgress } from '../../../../course/learner/progress.ts'
 import { gameOfPage } from '../../../../course/play/lesson-games.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
@@ -8,6 +9,7 @@ import { goalsOf, unmetGoalsOf } from '../../../../engine/player/direction.ts'
 import { restartGame } from '../../../../engine/player/game.ts'
 import { isAtFinalMoment, jumpToStop, playStageRun } from '../../../../engine/player/playback.ts'
 import { isPlaying, showsResult } from '../../../../engine/player/playback-state.ts'
+import { reasonsForWrongMoves } from '../../../../engine/player/reasons.ts'
 import { createStageRun, withDirection } from '../../../../engine/player/stage-run.ts'
 import { type Verdict, verdictToShow } from '../../../../engine/player/verdict.ts'
 import { line } from '../../../terminal/line.ts'
@@ -20,6 +22,7 @@ import { conditionMark, type TaskRoom } from '../checklist.ts'
 import { type PageState, shownVerdictOf, showsSolvedText, withRun, withTaskChanges } from '../page-state.ts'
 import { hasTimeBar } from '../run-status.ts'
 import { describeEarlierWin, isSameSetting, triesHeadingsOf, tryOfGoal, withTry } from '../tries.ts'
+import { eventOfFailedTry, newFailedTry } from './failed-try.ts'
 import { goalLines } from './goal-lines.ts'
 import { canTryAgain, nextStepOf } from './next-step.ts'
 import {
@@ -35,6 +38,8 @@ import { showTipOrSolution } from './tip-key.ts'
 export interface GoalTask extends TaskOf<'goal'> {
   /** A goal's id stays here for good, even on a later visit. */
   readonly reached: readonly string[]
+  /** Those of this visit, so that a run which is judged again is not recorded again. */
+  readonly failedTries: readonly FailedTry[]
   readonly tipsShown: number
 }
 
@@ -74,6 +79,27 @@ const verdictOnGoals = (state: GoalState, earlierWin: string | null): Verdict | 
     : verdictToShow(gameOfPage(state, goalInPlay(state)), run, earlierWin ? `You won with "${earlierWin}".` : undefined)
 }
 
+/** A run that is at rest with the goal still open has failed only if the author lists its moves as a wrong attempt. */
+const withFailureRecorded = (state: GoalState): TaskTransition<GoalTask> => {
+  const {
+    task,
+    verdict,
+    run: { session },
+  } = state
+  const goal = openGoalOf(task)
+  if (goal === undefined || verdict === null) return { state }
+  const hasLost =
+    verdict.kind === 'lost' ||
+    (verdict.kind === 'open' && isAtFinalMoment(state.run) && reasonsForWrongMoves(goal, session).length > 0)
+  const inputs = { settings: session.initialSettings, commands: session.moves.map(({ command }) => command.do) }
+  const failed = hasLost && newFailedTry(state, goal, inputs, task.failedTries)
+  if (!failed) return { state }
+  return {
+    state: withTaskChanges(state, { failedTries: [...task.failedTries, failed] }),
+    events: [eventOfFailedTry(state, failed)],
+  }
+}
+
 const judge = (before: GoalState): TaskTransition<GoalTask> => {
   const { task, controls, lesson, run } = before
   const goal = goalInPlay(before)
@@ -83,7 +109,7 @@ const judge = (before: GoalState): TaskTransition<GoalTask> => {
   const tries = isTry ? withTry(before.tries, controls.switches, tryOfGoal(goal, session)) : before.tries
   const state = { ...before, tries, verdict: verdictOnGoals(before, earlierWinOf({ ...before, tries })) }
   const reached = task.goals.filter(({ id }) => !task.reached.includes(id)).filter(one => isGoalReached(one, session))
-  if (reached.length === 0) return { state }
+  if (reached.length === 0) return withFailureRecorded(state)
   return {
     state: withTaskChanges(state, {
       reached: [...task.reached, ...reached.map(({ id }) => id)],
@@ -173,7 +199,12 @@ const enter = (state: GoalState): EnterAction<GoalTask> => {
 export const goalKind: TaskKind<GoalTask> = {
   start(task, lessonId, progress) {
     const reachedBefore = lessonProgress(progress, lessonId).goals
-    return { ...task, reached: task.goals.flatMap(({ id }) => (reachedBefore.has(id) ? id : [])), tipsShown: 0 }
+    return {
+      ...task,
+      reached: task.goals.flatMap(({ id }) => (reachedBefore.has(id) ? id : [])),
+      failedTries: [],
+      tipsShown: 0,
+    }
   },
   isFinished: state => openGoalOf(state.task) === undefined,
   isTryingAgain: ({ task, run }) =>

@@ -11,6 +11,7 @@ import type { Verdict } from '../../../../engine/player/verdict.ts'
 import { ARROWS, DIGITS, stepOf, UP_DOWN } from '../../../widgets/key-names.ts'
 import { type KeyTable, within } from '../../../widgets/screen/key-table.ts'
 import { type PageState, withTaskChanges } from '../page-state.ts'
+import { eventOfFailedTry, failedTryOfTrial } from './failed-try.ts'
 import { GOAL_IS_OPEN, GOAL_IS_REACHED, solvedPaneOf } from './goal.ts'
 import { nextTrialOf, prepareNextTrials } from './next-trials.ts'
 import {
@@ -97,7 +98,9 @@ const isWon = ({ task }: RoutineState): boolean =>
 
 const withCredit = (state: RoutineState): Transition => {
   const { task, lesson, run } = state
-  if (task.isReached || !isWon(state)) return { state }
+  if (task.isReached) return { state }
+  const failed = task.trial && failedTryOfTrial(task.trial)
+  if (!isWon(state)) return { state, ...(failed && { events: [eventOfFailedTry(state, failed)] }) }
   return {
     state: withTaskChanges(state, { isReached: true, tipsShown: 0 }),
     events: [{ kind: 'goal-reached', lesson: lesson.id, goal: task.goal.id, code: run.session.runCode() }],
@@ -132,7 +135,7 @@ const describeWayToChoose = (trial: Trial): string => {
 
 const showNextTip = (state: RoutineState): Transition => {
   const shown = showTipOrSolution(state, state.task.goal, showSolution)
-  const credited = withCredit(shown.state)
+  const credited = isWon(shown.state) ? withCredit(shown.state) : { state: shown.state }
   return { ...credited, events: [...(shown.events ?? []), ...(credited.events ?? [])] }
 }
 
