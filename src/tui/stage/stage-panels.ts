@@ -39,6 +39,7 @@ export interface StageContext {
   readonly highlightedNames: readonly string[]
   readonly selectionState?: MapSelectionState
   readonly lastTry?: PanelPageContext['lastTry']
+  readonly viewpoint?: PanelPageContext['viewpoint']
 }
 
 export interface PanelWithSection extends Panel {
@@ -77,9 +78,11 @@ const pageContextOf = ({
   run: { setupEndUs, session },
   highlightedNames,
   lastTry,
+  viewpoint,
 }: StageContext): PanelPageContext => ({
   setupEndUs,
   lastTry,
+  viewpoint,
   colourOf: text => {
     const colourOf = (name: string): Tint | undefined =>
       lookup(session.lab.definition.colours ?? {}, name) ?? (highlightedNames.includes(name) ? 'highlight' : undefined)

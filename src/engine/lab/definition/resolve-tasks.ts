@@ -17,6 +17,7 @@ import type {
   Claim,
   ConditionalText,
   Goal,
+  GoalPart,
   PredictionQuestion,
   ResolvedRunDefinition,
   WhatIfQuestion,
@@ -132,12 +133,12 @@ interface TextDefinition {
   readonly advises?: boolean
 }
 
-const resolveTexts = (
-  texts: readonly TextDefinition[],
+export const resolveTexts = (
+  texts: string | readonly TextDefinition[],
   names: LabNames,
   path: DefinitionPath,
 ): readonly ConditionalText[] =>
-  texts.map(({ text, when, on, advises }, index) => {
+  (typeof texts === 'string' ? [{ text: texts }] : texts).map(({ text, when, on, advises }: TextDefinition, index) => {
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, piece] of splitPlaceholders(text).entries())
       if (position % 2 === 1) withLabErrorPath(path, () => parseMeasureExpression(withoutDurationUnit(piece), names))
@@ -169,28 +170,34 @@ export const withConditionsOfAnyRun = (goal: Goal): Goal => {
   return { ...goal, when: { type: 'all', of: [goal.when, ...(goal.inAnyRun ?? []), ...deadEnds] } }
 }
 
+const resolveStep = (
+  { say, when, now = [], denies, total, because, harm, column = null }: NonNullable<GoalDefinition['steps']>[number],
+  names: LabNames,
+  path: DefinitionPath,
+): GoalPart => {
+  const progressChoices = resolveTexts(now, names, [...path, 'now'])
+  return {
+    description: say,
+    when: parseConditionAtPath(when, names, [...path, 'when']),
+    progressTemplate: progressChoices.at(-1)?.template ?? null,
+    ...(typeof now !== 'string' && now.length > 0 && { progressChoices }),
+    ...(denies && { denies }),
+    ...(total !== undefined && { total: `${total}` }),
+    ...(because && { causes: resolveTexts(because, names, [...path, 'because']) }),
+    ...(harm && { harms: resolveTexts(harm, names, [...path, 'harm']) }),
+    column,
+  }
+}
+
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
-  const textsOf = (texts: string | readonly TextDefinition[], ...subPath: DefinitionPath): readonly ConditionalText[] =>
-    resolveTexts(typeof texts === 'string' ? [{ text: texts }] : texts, context.names, [...path, ...subPath])
   const conditionOf = (text: string, ...subPath: DefinitionPath): Goal['when'] =>
     parseConditionAtPath(text, context.names, [...path, ...subPath])
-  const parts = (definition.steps ?? []).map((step, index) => {
-    const { say: description, when, now = [], denies, total, because, column = null } = step
-    const progressChoices = textsOf(now, 'steps', index, 'now')
-    return {
-      description,
-      when: conditionOf(when, 'steps', index, 'when'),
-      progressTemplate: progressChoices.at(-1)?.template ?? null,
-      ...(typeof now !== 'string' && now.length > 0 && { progressChoices }),
-      ...(denies && { denies }),
-      ...(total !== undefined && { total: `${total}` }),
-      ...(because && { causes: textsOf(because, 'steps', index, 'because') }),
-      column,
-    }
-  })
+  const parts = (definition.steps ?? []).map((step, index) =>
+    resolveStep(step, context.names, [...path, 'steps', index]),
+  )
   const knobs = Object.keys(context.names.knobs)
   const unknown = definition.needs?.find(name => !knobs.includes(name))
   if (unknown !== undefined)
@@ -218,7 +225,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
       ...explanation,
       when: conditionOf(when, 'lost', index, 'when'),
     })),
-    remarks: textsOf(definition.remarks ?? [], 'remarks'),
+    remarks: resolveTexts(definition.remarks ?? [], context.names, [...path, 'remarks']),
     tips: tips.map(({ text }) => text),
     keysOfTips: tips.map(({ keys }) => keys),
     solution: runOf(

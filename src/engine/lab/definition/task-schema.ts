@@ -105,6 +105,9 @@ const step = z.strictObject({
     .exactOptional()
     .describe('The number that `say` names, as in "all 12 are sent". It is not repeated when `now` reaches it.'),
   because: textOrChoices(cause).describe(BECAUSE),
+  harm: textOrChoices(conditionalText).describe(
+    'With `you`: the result of a case that breaks this step, in a few words: `Charged twice`. Of a list, the first entry that applies is shown.',
+  ),
   column: text
     .max(14, 'keep the heading of a column to 14 characters')
     .exactOptional()
@@ -169,11 +172,22 @@ const machine = {
     .max(5)
     .exactOptional()
     .describe('With `you`: how things may really stand. The learner begins in the first. Each is judged at its end.'),
-  dilemma: z
-    .boolean()
+  passed: textOrChoices(conditionalText).describe(
+    'With `you`: the result of a case that has passed, in a few words: `Paid once`. Of a list, the first entry that applies is shown.',
+  ),
+  endsOn: z
+    .number()
+    .int()
+    .min(1)
     .exactOptional()
     .describe(
-      'With `you`: no routine meets all the steps. The goal is reached once each step has been met by some routine.',
+      'With `you`: the number of the case that a win shows, from 1 (default: the one that the learner failed last, or else the last).',
+    ),
+  dilemma: z
+    .union([z.boolean(), text])
+    .exactOptional()
+    .describe(
+      'With `you`: no routine meets all the steps. The goal is reached once each step has been met by some routine. A text says in a few words what the learner has then found.',
     ),
 }
 
@@ -261,7 +275,7 @@ export const puzzleSchema = z.strictObject({
   say: text.describe('The outcome to achieve. It must not say which keys to press.'),
   steps: z
     .array(
-      step.extend({
+      step.omit({ harm: true }).extend({
         on,
         because: textOrChoices(cause.extend({ on })).describe(BECAUSE),
       }),

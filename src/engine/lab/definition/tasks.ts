@@ -88,6 +88,8 @@ export interface GoalPart {
   readonly total?: string
   /** `because` in a lab file: why a run has failed this part. */
   readonly causes?: readonly ConditionalText[]
+  /** The result of a machine's case that has broken this part, in a few words. */
+  readonly harms?: readonly ConditionalText[]
   /** The heading of the part's column in the table of tries. */
   readonly column: string | null
 }
@@ -111,6 +113,12 @@ export interface OperatedMachine {
   readonly cases: readonly MachineCase[]
   /** Whether no routine meets all the goal's steps, so that the learner is to find a routine for each. */
   readonly isDilemma: boolean
+  /** What the learner of a dilemma has found in the end, in a few words. */
+  readonly discovery: string | null
+  /** `passed` in a lab file: the result of a case that has passed, in a few words. */
+  readonly successes: readonly ConditionalText[]
+  /** The index of the case that a win shows. */
+  readonly finalCase: number | null
 }
 
 /** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */

@@ -2,9 +2,17 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { DefinitionPath } from '../definition/lab-error.ts'
+import type { OperatedMachine } from '../definition/tasks.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { Tint } from './label.ts'
 import type { PanelPicture } from './picture.ts'
+
+/** The learner's place in a picture, on a page where they operate a machine. */
+export interface Viewpoint {
+  readonly machine: OperatedMachine
+  /** Whether the case is still open, so that the picture may show only what the machine can know. */
+  readonly isOpen: boolean
+}
 
 export interface PanelPageContext {
   /** When the learner starts to watch. The page plays the run up to this time without showing it. */
@@ -13,6 +21,7 @@ export interface PanelPageContext {
   colourOf(text: string): Tint | undefined
   /** The finished run of the learner's previous setting, which a chart keeps faint for comparison. */
   readonly lastTry?: RunView | undefined
+  readonly viewpoint?: Viewpoint | undefined
 }
 
 /** Turns a run into a `PanelPicture`. `State` is what the data source remembers of earlier events. */

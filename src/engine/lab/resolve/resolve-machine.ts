@@ -4,7 +4,7 @@ import { msToUs } from '../../kernel/time.ts'
 import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LabDefinition } from '../definition/lab-schema.ts'
-import { type RunDefinitionContext, resolveRunDefinition } from '../definition/resolve-tasks.ts'
+import { type RunDefinitionContext, resolveRunDefinition, resolveTexts } from '../definition/resolve-tasks.ts'
 import type { GoalDefinition } from '../definition/task-schema.ts'
 import type { Goal, MachineCase, ResolvedRunDefinition } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
@@ -12,7 +12,7 @@ import { formatScript, parseScript } from '../language/script-text.ts'
 
 type Context = RunDefinitionContext & Pick<Lab, 'openAtMs'>
 
-const FIELDS_OF_MACHINE = ['knows', 'choices', 'picture', 'start', 'cases', 'dilemma'] as const
+const FIELDS_OF_MACHINE = ['knows', 'choices', 'picture', 'start', 'cases', 'passed', 'endsOn', 'dilemma'] as const
 const REQUIRED_FIELDS = ['knows', 'choices', 'steps'] as const
 const FIELDS_OF_OTHER_GOALS = ['faults', 'anyRun', 'needs', 'tradeoff', 'remarks'] as const
 
@@ -31,6 +31,9 @@ const validateFields = (definition: GoalDefinition, path: DefinitionPath): void 
         ? `a goal with "you" cannot have "${stray}"; remove it.`
         : `"${stray}" belongs to a machine that the learner operates; name that machine with "you".`,
     )
+  const harmful = has('you') ? -1 : (definition.steps ?? []).findIndex(({ harm }) => harm !== undefined)
+  if (harmful >= 0)
+    throw new LabError([...path, 'steps', harmful, 'harm'], 'only a goal with "you" shows a "harm"; remove it.')
   const missing = has('you') ? REQUIRED_FIELDS.find(field => !has(field)) : undefined
   if (missing !== undefined) throw new LabError([...path, 'you'], `a goal with "you" also needs "${missing}"; add it.`)
   if (definition.dilemma && (has('lost') || definition.steps!.length < 2))
@@ -68,13 +71,15 @@ const resolveCases = (
  */
 const withOperatedMachine = (goal: Goal, definition: GoalDefinition, context: Context, path: DefinitionPath): Goal => {
   validateFields(definition, path)
-  const { you, knows = {}, picture = null, dilemma = false } = definition
+  const { you, knows = {}, picture = null, dilemma = false, passed = [], endsOn } = definition
   if (you === undefined) return goal
   const nodes = [...context.names.servers, ...context.names.clients]
   if (!nodes.includes(nodeId(you)))
     throw new LabError([...path, 'you'], `there is no node "${you}"; ${formatSuggestion(you, nodes)}`)
   const labels = labelsOfChoices(definition)
   const cases = resolveCases(definition, context, path)
+  if (endsOn !== undefined && endsOn > cases.length)
+    throw new LabError([...path, 'endsOn'], `there is no case ${endsOn}; write a number up to ${cases.length}.`)
   const inFirstCase = ({ commands }: ResolvedRunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition => {
     if (commands.some(({ do: command, when }) => command.verb !== 'choose' || when.type !== 'soon'))
       throw new LabError([...path, ...subPath], 'write only choices here, without times: choose(send) choose(ack).')
@@ -91,7 +96,10 @@ const withOperatedMachine = (goal: Goal, definition: GoalDefinition, context: Co
       labels,
       picture,
       cases,
-      isDilemma: dilemma,
+      isDilemma: dilemma !== false,
+      discovery: typeof dilemma === 'string' ? dilemma : null,
+      successes: resolveTexts(passed, context.names, [...path, 'passed']),
+      finalCase: endsOn === undefined ? null : endsOn - 1,
     },
   }
 }

@@ -19,7 +19,7 @@ import { type FurtherKeys, NO_FURTHER_KEYS, type PlacedKeys, placeFurtherKeys } 
 import { drawTries, type TriesTable } from './tries.ts'
 
 export interface PagePicture
-  extends Pick<StageContext, 'showList' | 'story' | 'highlightedNames' | 'lastTry' | 'selectionState'> {
+  extends Pick<StageContext, 'showList' | 'story' | 'highlightedNames' | 'lastTry' | 'selectionState' | 'viewpoint'> {
   readonly run: StageRun
 }
 
@@ -62,12 +62,13 @@ const MAX_TRIES_ROWS = 7
 const ROOMY_STORY_ROWS = 7
 
 const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick<StageContext, 'story'> => {
-  const { run, showList, story, highlightedNames, lastTry, selectionState } = picture
+  const { run, showList, story, highlightedNames, lastTry, selectionState, viewpoint } = picture
   const shownStory = { ...storyForShowList(showList, story, run.session, theme), nowUs: null }
   return {
     showList,
     story: shownStory,
     highlightedNames,
+    viewpoint,
     ...(lastTry && { lastTry }),
     ...(selectionState && { selectionState }),
   }
@@ -117,6 +118,7 @@ const pictureDependencies = (stage: PageStage, layout: Layout): readonly unknown
   `${stage.highlightedNames}`,
   stage.lastTry,
   stage.ownPanel,
+  stage.viewpoint?.isOpen,
   stage.selectionState,
 ]
 

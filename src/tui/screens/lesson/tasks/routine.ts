@@ -253,11 +253,13 @@ export const routineKind: TaskKind<RoutineTask> = {
       theme,
     ),
   stage({ task }, usual) {
-    if (task.phase !== 'choosing') return usual
+    const viewpoint = { machine: task.goal.machine, isOpen: task.phase !== 'judged' }
+    if (task.phase !== 'choosing') return { ...usual, viewpoint }
     const { trial, goal, situation } = task
     const { picture } = goal.machine
     return {
       ...usual,
+      viewpoint,
       showList: picture === null ? [] : [`panel=${picture}`],
       ownPanel: situationPanel(trial, situation),
       sampleRuns: NO_RUNS,
