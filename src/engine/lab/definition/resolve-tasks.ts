@@ -171,7 +171,7 @@ export const withConditionsOfAnyRun = (goal: Goal): Goal => {
 }
 
 const resolveStep = (
-  { say, when, now = [], denies, total, because, harm, column = null }: NonNullable<GoalDefinition['steps']>[number],
+  { say, when, now = [], denies, total, because, harm, column }: NonNullable<GoalDefinition['steps']>[number],
   names: LabNames,
   path: DefinitionPath,
 ): GoalPart => {
@@ -185,7 +185,7 @@ const resolveStep = (
     ...(total !== undefined && { total: `${total}` }),
     ...(because && { causes: resolveTexts(because, names, [...path, 'because']) }),
     ...(harm && { harms: resolveTexts(harm, names, [...path, 'harm']) }),
-    column,
+    column: column ?? null,
   }
 }
 
