@@ -14,8 +14,8 @@ export const opensScreen = (effect: AppEffect): boolean =>
   (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
-/** These say only where the learner is, so a page turn or a changed design need not wait for the disk. */
-const UNTICKED_EVENTS: readonly NewProgressEvent['kind', 'try-failed'][] = [
+/** These earn no tick, so a page turn, a changed design or a loss need not wait for the disk. */
+const UNTICKED_EVENTS: readonly NewProgressEvent['kind'][] = [
   'position',
   'page-read',
   'route-chosen',
@@ -23,6 +23,7 @@ const UNTICKED_EVENTS: readonly NewProgressEvent['kind', 'try-failed'][] = [
   'design-changed',
   'incident-attempted',
   'tip-used',
+  'try-failed',
 ]
 
 const savesResult = (effect: AppEffect): boolean =>
