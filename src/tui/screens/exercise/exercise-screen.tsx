@@ -1,10 +1,8 @@
 import type { ReactNode } from 'react'
-import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { Lines } from '../../widgets/prose/lines.tsx'
 import { StyledText } from '../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
-import { isShortPane, layoutOf } from '../../widgets/screen/layout.ts'
-import { readsOn, wordsInView } from '../../widgets/screen/pager.ts'
+import { bodyColumnsOf, isShortPane, layoutOf } from '../../widgets/screen/layout.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { drawExerciseStage, drawShortPane } from './exercise-stage.ts'
 import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
@@ -19,17 +17,17 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   const isShort = isShortPane(context)
   const common = {
     context,
-    title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
+    title: mode === 'solution' ? `${title}: our solution` : title,
     indicator: (
       <StyledText style="dim">
         {warmUp ? 'before exercise 1' : `exercise ${exercises.findIndex(exercise => exercise.id === id) + 1}`}
       </StyledText>
     ),
   }
-  if (showsFullWidthText(state)) {
-    const text = fullWidthTextOf(state, context)
-    return <Screen {...common} fullWidthLines={wordsInView(text, context)} readsOn={readsOn(text, context)} />
-  }
+  if (showsFullWidthText(state))
+    return (
+      <Screen {...common} paged={{ text: fullWidthTextOf(state, context), columns: bodyColumnsOf(context.size) }} />
+    )
   const hasRun = playback !== null
   if (isShort) return <Screen {...common} fullWidthLines={drawShortPane(state, context)} />
   const stage = drawExerciseStage(state, context)

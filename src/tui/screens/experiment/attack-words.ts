@@ -4,10 +4,11 @@ import { blankLine, type Line, line } from '../../terminal/line.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { fitWords } from '../../widgets/prose/forms.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
 import { proseLines, textLine } from '../../widgets/prose/prose-lines.ts'
 import { checklistLine, conditionMark } from '../lesson/checklist.ts'
-import { goalLines } from '../lesson/tasks/goal-lines.ts'
+import { goalWords } from '../lesson/tasks/goal-lines.ts'
 import { tipsShownOf } from '../lesson/tips.ts'
 import { attackVerdictOf, hasWonAttack } from './act.ts'
 import { adviceOf } from './advice.ts'
@@ -35,7 +36,7 @@ const goalLinesOf = (state: ExperimentState, columns: number, theme: Theme, form
   const isWon = hasWonAttack(state)
   if (form === 'run-in') return wrapToWidth(checklistLine(goal, isWon, run.session, columns, theme), columns)
   const shown = { ...page, run: { ...run, direction: page.run.direction } }
-  return goalLines(goal, isWon, shown, { columns, isTight: true }, theme)
+  return fitWords(goalWords(goal, isWon, shown, true, theme), { columns, rows: 0 }, theme)
 }
 
 /** The verdict or else some advice, and the latest tip. The newer of the two comes last. */

@@ -6,17 +6,14 @@ import { type LineBlock, padded } from '../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { layoutOf, rowsAboveKeys } from '../../widgets/screen/layout.ts'
-import { type PagedText, titleAboveRest } from '../../widgets/screen/pager.ts'
+import { type PagedView, titleAboveRest } from '../../widgets/screen/pager.ts'
 import { paneLayoutOf } from '../../widgets/screen/screen.tsx'
 import { type LaidOutStage, layOutPageStage, type PageStage, planStage } from '../lesson/page-stage.ts'
 import type { AttackWords } from './attack-words.ts'
 import type { ExperimentRun } from './experiment-state.ts'
 import { blocksOf, sectionsOf } from './experiment-words.ts'
 
-export interface ExperimentView {
-  /** The rows that stay in view while `text` scrolls. */
-  readonly head: readonly Line[]
-  readonly text: PagedText
+export interface ExperimentView extends PagedView {
   readonly controlsAcross: readonly KeyHint[]
   /** The fault keys, if the list under the picture has no room for them. */
   readonly unlistedKeys: readonly KeyHint[]

@@ -8,6 +8,7 @@ import { blankLine, line } from '../../terminal/line.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Style, Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
+import { fitWords, stacked, wrapped } from '../../widgets/prose/forms.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock, padded } from '../../widgets/prose/line-blocks.ts'
 import { cursorMargin } from '../../widgets/prose/list.ts'
 import { textLine } from '../../widgets/prose/prose-lines.ts'
@@ -34,7 +35,7 @@ import {
 } from './experiment-layout.ts'
 import { type ExperimentState, hasBegun, isAttack } from './experiment-state.ts'
 import { statusOf } from './experiment-status.ts'
-import { blocksOf, goalLinesOf, listLines, momentLineOf, sectionsOf, successTextOf } from './experiment-words.ts'
+import { blocksOf, goalNoteOf, listLines, momentLineOf, sectionsOf, successTextOf } from './experiment-words.ts'
 import { rehearsalOf } from './opening.ts'
 
 const MIN_STORY_ROWS = 4
@@ -100,10 +101,8 @@ const paragraph = (text: string | null, style: Style, columns: number): LineBloc
 const notesOf = (state: ExperimentState, columns: number, theme: Theme): LineBlock => {
   const own = ownPicturesOf(state)
   const isReplaced = own.length > 0 && picturesOf(state).some(entry => !own.includes(entry))
-  return [
-    ...goalLinesOf(state, columns, theme),
-    ...paragraph(isReplaced ? "Unlike the page's picture, this one shows your changes." : null, 'dim', columns),
-  ]
+  const note = isReplaced && wrapped(line("Unlike the page's picture, this one shows your changes.", 'dim'))
+  return fitWords(stacked(goalNoteOf(state, theme), note), { columns, rows: 0 }, theme)
 }
 
 const wordsOf = (state: ExperimentState, size: Size, theme: Theme, areNotesAside: boolean): ExperimentWords => {

@@ -9,12 +9,13 @@ import { type Line, line } from '../../terminal/line.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Style, Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
+import { type Words, wrapped } from '../../widgets/prose/forms.ts'
 import { type LineBlock, padded } from '../../widgets/prose/line-blocks.ts'
 import { cursorMargin } from '../../widgets/prose/list.ts'
 import { textLine } from '../../widgets/prose/prose-lines.ts'
-import { conditionMark } from '../lesson/checklist.ts'
+import { conditionMark, headline } from '../lesson/checklist.ts'
 import { FAULT_KEYS } from '../lesson/fault-keys.ts'
-import { goalLines } from '../lesson/tasks/goal-lines.ts'
+import { goalWords } from '../lesson/tasks/goal-lines.ts'
 import { goalTaskOfPage, openGoalOfGoalPage } from '../lesson/tasks/kinds.ts'
 import { digitLabel, digitsOf, entriesInView } from '../what-if/list-lines.ts'
 import type { ExperimentRun, ExperimentState, FaultList } from './experiment-state.ts'
@@ -92,19 +93,15 @@ export const blocksOf = ({ act, heading, lines }: Section, columns: number, them
 }
 
 /** The goal's steps if they count here, and otherwise a warning that they do not. */
-export const goalLinesOf = (
-  { page, scene: { goal }, run }: ExperimentState,
-  columns: number,
-  theme: Theme,
-): readonly Line[] => {
+export const goalNoteOf = ({ page, scene: { goal }, run }: ExperimentState, theme: Theme): Words => {
   if (goal === null)
-    return goalTaskOfPage(page) && openGoalOfGoalPage(page)
-      ? wrapToWidth(line('The goal is not judged here. Esc leads back to it.', 'dim'), columns)
-      : []
-  if (hasWon(goal, run.session))
-    return wrapAfterPrefix(conditionMark(true, theme), textLine(goal.description, 'strong'), columns)
-  const shown = { ...page, run: { ...run, direction: page.run.direction } }
-  return goalLines(goal, false, shown, { columns, isTight: true }, theme)
+    return (
+      goalTaskOfPage(page) &&
+      openGoalOfGoalPage(page) &&
+      wrapped(line('The goal is not judged here. Esc leads back to it.', 'dim'))
+    )
+  if (hasWon(goal, run.session)) return headline(conditionMark(true, theme), goal.description)
+  return goalWords(goal, false, { ...page, run: { ...run, direction: page.run.direction } }, true, theme)
 }
 
 /** The goal's explanation describes the run at the win, so it disappears with the next action. */

@@ -5,8 +5,9 @@ import { goalPartStates } from '../../../engine/lab/tasks/goal-parts.ts'
 import { blankLine, type Line, line, lineWidth } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
-import { indentLines, wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
-import { withNoBreakSpaces } from '../../widgets/prose/prose-lines.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { oneOf, type Words, wrapped } from '../../widgets/prose/forms.ts'
+import { textLine } from '../../widgets/prose/prose-lines.ts'
 
 /** `holds` is undefined while the condition is undecided. */
 export const conditionMark = (holds: boolean | undefined, { glyph }: Theme): Line => {
@@ -17,15 +18,8 @@ export const conditionMark = (holds: boolean | undefined, { glyph }: Theme): Lin
 export const inSeconds = (text: string): string =>
   text.replace(/\b(\d{4,}) ms\b/g, (_, ms) => formatTrimmedSeconds(Number(ms)))
 
-export interface TaskRoom {
-  readonly columns: number
-  /** Whether the page has no rows to keep free for numbers that come later. */
-  readonly isTight: boolean
-}
-
-type Step = Pick<GoalPart, 'description' | 'progressTemplate' | 'denies' | 'total'> & {
-  readonly progressText: string | null
-}
+type Step = Pick<GoalPart, 'description' | 'denies' | 'total'> &
+  Partial<Pick<GoalPart, 'progressTemplate'>> & { readonly progressText?: string | null }
 
 const isAmountAboveZero = (text: string): boolean => /^(?!0$)[\d.,]+( ?%| m?s)?$/.test(text)
 
@@ -40,19 +34,28 @@ export const progressSuffix = (
   return denies && isAmountAboveZero(text) && stringWidth(aside) <= columns ? aside : `: ${text}`
 }
 
+export const headline = (mark: Line, text: string): Words => wrapped(line(text, 'strong'), mark)
+
+/** A checklist keeps rows free for numbers that come later, unless the page is too tight for that. */
+export const roomyOrTight = (form: (isTight: boolean) => Words): Words => oneOf(form(false), () => form(true))
+
 /** One step of a goal. Its number has its place from the start, so that the rows below hold still. */
-export const stepLines = (mark: Line, step: Step, { columns, isTight }: TaskRoom): readonly Line[] => {
-  const { description, progressTemplate, progressText } = step
-  const rows = indentLines(wrapAfterPrefix(mark, line(withNoBreakSpaces(description)), columns - 2), 2)
-  if (progressTemplate === null) return rows
-  const last = rows.at(-1) ?? []
-  const text = progressText && inSeconds(progressText)
-  const width = Math.max(stringWidth(text ?? ''), stringWidth(progressTemplate.replace(/\{.*?\}/g, '000')))
-  const room = columns - lineWidth(last)
-  if (2 + width <= room) return text ? rows.with(-1, [...last, ...line(progressSuffix(step, text, room), 'dim')]) : rows
-  if (text) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
-  return isTight ? rows : [...rows, blankLine]
-}
+export const stepWords =
+  (mark: Line, step: Step, isTight: boolean): Words =>
+  ({ columns: width, theme }) => {
+    const { description, progressTemplate = null, progressText } = step
+    const columns = wrapWidthOf(width, theme)
+    const rows = wrapAfterPrefix([...line('  '), ...mark], textLine(description), columns)
+    if (progressTemplate === null) return rows
+    const last = rows.at(-1) ?? []
+    const text = progressText && inSeconds(progressText)
+    const needed = Math.max(stringWidth(text ?? ''), stringWidth(progressTemplate.replace(/\{.*?\}/g, '000')))
+    const room = columns - lineWidth(last)
+    if (2 + needed <= room)
+      return text ? rows.with(-1, [...last, ...line(progressSuffix(step, text, room), 'dim')]) : rows
+    if (text) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
+    return isTight ? rows : [...rows, blankLine]
+  }
 
 export const unbroken = (text: Line): Line => text.map(span => ({ ...span, text: span.text.replaceAll(' ', '\u00a0') }))
 

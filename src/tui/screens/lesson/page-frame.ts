@@ -4,6 +4,7 @@ import { blankLine, type Line, line, truncateRows } from '../../terminal/line.ts
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { fitWords, oneOf, stacked, wrapped } from '../../widgets/prose/forms.ts'
 import { padded } from '../../widgets/prose/line-blocks.ts'
 import { clearQuestionEndings } from '../../widgets/prose/question-endings.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
@@ -11,7 +12,7 @@ import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import type { PagedText, PagedView } from '../../widgets/screen/pager.ts'
 import type { LessonState } from './lesson-state.ts'
-import { pageLines } from './page-lines.ts'
+import { fitPage } from './page-lines.ts'
 import { pageMessageOf, promptOf, reasonBehindTipOf, waitingLine } from './page-message.ts'
 import { moreHintOf } from './page-more.ts'
 import { pageStageOf } from './page-run.ts'
@@ -21,7 +22,7 @@ import { lookUpHintOf } from './page-terms.ts'
 import { whatIfHintOf } from './page-what-if.ts'
 import { askingParagraphOf } from './tasks/answer.ts'
 import { answerOfPage, kindOf, unplayedPredictionOf } from './tasks/kinds.ts'
-import { feedbackOnAnswer, optionLines } from './tasks/prediction-options.ts'
+import { feedbackOnAnswer, optionWords } from './tasks/prediction-options.ts'
 import { DILEMMA_FOUND } from './tasks/routine-lines.ts'
 import { showsFoundDilemma } from './tasks/routine-state.ts'
 
@@ -45,9 +46,11 @@ export const wideVerdictOf = (
   const verdict = verdictLineOf(state, theme)
   const asked = unplayedPredictionOf(state)
   if (asked) {
-    const question = wrapToWidth(clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)!, columns)
-    const withOptions = [...question, ...optionLines(asked, columns, theme)]
-    return { lines: withOptions.length <= rows ? withOptions : question, isCut: false }
+    const question = wrapped(clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)!)
+    return {
+      lines: fitWords(oneOf(stacked(question, optionWords(asked)), question), { columns, rows }, theme),
+      isCut: false,
+    }
   }
   // A dilemma is won by failing, so the picture and the reason alone would look like a loss.
   const headline = showsFoundDilemma(state) ? line(`${DILEMMA_FOUND}. `, 'strong') : []
@@ -66,16 +69,16 @@ export const pageWordsOf = (
   rows: number,
 ): Required<Pick<PagedText, 'lines' | 'pinned'>> => {
   const layout = { ...layoutOf(size), rows }
-  const lines = pageLines(state, layout, theme)
-  const wrapped = (text: Line | null): readonly Line[] =>
+  const { lines } = fitPage(state, layout, theme)
+  const wrap = (text: Line | null): readonly Line[] =>
     text === null ? [] : wrapToWidth(text, wrapWidthOf(layout.proseColumns, theme))
   const answer = answerOfPage(state)
   const isAmongWords = showsSolvedText(state) || (answer !== null && feedbackOnAnswer(answer) !== null)
-  const verdict = isAmongWords ? [] : wrapped(verdictLineOf(state, theme))
+  const verdict = isAmongWords ? [] : wrap(verdictLineOf(state, theme))
   const fullest =
     verdict.length === 0
-      ? wrapped(promptOf(state, hasTurnedSwitch))
-      : [...wrapped(reasonBehindTipOf(state, theme)), ...verdict]
+      ? wrap(promptOf(state, hasTurnedSwitch))
+      : [...wrap(reasonBehindTipOf(state, theme)), ...verdict]
   const room = theme.screenReader ? Number.POSITIVE_INFINITY : rows - lines.length
   const message = fullest.length <= room || (verdict.length > 0 && !layout.isLow) ? fullest : verdict
   const hasGap = message.length > 0 && (message.length < room || (message.length > room && !layout.isLow))
@@ -92,7 +95,7 @@ const VERDICT_ROWS = 5
 export const withFurtherReading = (
   state: LessonState,
   { theme }: ScreenContext,
-  { text, columns }: PagedView,
+  { text, columns }: Required<Pick<PagedView, 'text' | 'columns'>>,
   words: readonly Line[],
 ): { readonly lines: readonly Line[]; readonly hints: readonly KeyHint[] } => {
   if (state.opening) return { lines: words, hints: [] }

@@ -1,36 +1,34 @@
 import { currentPageOf } from '../../../course/play/page-position.ts'
 import { type Line, line, lineWidth } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
-import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
-import { proseLines } from '../../widgets/prose/prose-lines.ts'
+import { fitWords, prose, spaced, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
 import { isPanel, type Layout } from '../../widgets/screen/layout.ts'
 import type { LessonState } from './lesson-state.ts'
 import { kindOf, unplayedPredictionOf } from './tasks/kinds.ts'
 
-/** Answers, explanations and a task's spare rows adapt to `layout.rows`, but the result may still be taller. */
-export const spacedPageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
-  const kind = kindOf(state)
-  const own = kind.wholePane?.(state, layout, theme)
-  if (own) return own
-  const page = currentPageOf(state)
-  const columns = wrapWidthOf(layout.proseColumns, theme)
-  const parts = [wrapToWidth(line(page.title, 'title'), columns), proseLines(page.blocks, columns, theme.screenReader)]
-  const text = layout.isLow ? [parts.flat()] : parts
+const textAndTaskOf = (state: LessonState, { isLow }: Layout, theme: Theme): Words => {
+  const { title, blocks } = currentPageOf(state)
   // Of all tasks, only a prediction's options need no run.
-  if (state.opening && unplayedPredictionOf(state) === null) return joinWithBlankRows(text)
-  const withTask = (isTight: boolean): readonly Line[] =>
-    joinWithBlankRows([...text, kind.lines?.(state, { columns, isTight }, theme) ?? []])
-  const roomy = withTask(false)
-  return roomy.length <= layout.rows ? roomy : withTask(true)
+  const hasTask = !state.opening || unplayedPredictionOf(state) !== null
+  const text = (isLow ? stacked : spaced)(wrapped(line(title, 'title')), prose(blocks))
+  return spaced(text, hasTask && kindOf(state).words?.(state, theme))
 }
 
-/** In a panel, blank rows give way from the bottom up, to bring a question or a goal into view. */
-export const pageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
-  const lines = spacedPageLines(state, layout, theme)
-  const excess = lines.length - layout.rows
+/**
+ * The page's words in the fullest form that fits, or else the shortest. In a panel, blank rows then give way from the
+ * bottom up, to bring a question or a goal into view.
+ */
+export const fitPage = (
+  state: LessonState,
+  layout: Layout,
+  theme: Theme,
+): { readonly lines: readonly Line[]; readonly lostGaps: number } => {
   const kind = kindOf(state)
-  if (excess <= 0 || !isPanel(layout) || !kind.lines || kind.wholePane?.(state, layout, theme)) return lines
+  const own = kind.wholePane?.(state, layout, theme)
+  const room = { columns: layout.proseColumns, rows: layout.rows }
+  const lines = fitWords(own || textAndTaskOf(state, layout, theme), room, theme)
+  const excess = lines.length - layout.rows
+  if (excess <= 0 || !isPanel(layout) || own || !kind.words) return { lines, lostGaps: 0 }
   const gaps = lines.flatMap((row, index) => (lineWidth(row) === 0 ? index : [])).slice(-excess)
-  return lines.filter((_, index) => !gaps.includes(index))
+  return { lines: lines.filter((_, index) => !gaps.includes(index)), lostGaps: gaps.length }
 }

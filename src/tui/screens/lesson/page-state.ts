@@ -4,7 +4,7 @@ import type { ResolvedTask } from '../../../course/play/task.ts'
 import type { SharedWork } from '../../../engine/kernel/sliced.ts'
 import type { Knob } from '../../../engine/lab/definition/lab.ts'
 import { momentOf } from '../../../engine/player/forecast.ts'
-import { currentForecastOf, hasNothingLeftToTell, isAtFinalMoment } from '../../../engine/player/playback.ts'
+import { currentForecastOf, isAtFinalMoment } from '../../../engine/player/playback.ts'
 import { isPlaying } from '../../../engine/player/playback-state.ts'
 import type { StageRun } from '../../../engine/player/stage-run.ts'
 import { latestPageStop } from '../../../engine/player/stops.ts'
@@ -63,9 +63,7 @@ export const isAtConclusion = (state: PageState): boolean => {
   return currentPageOf(state).stops?.[latestPageStop(forecast, momentOf(run.session))]?.isConclusion === true
 }
 
-/** A task may be decided by time alone, so only a page without one can end before its run does. */
-export const isAtEndOfPage = (state: PageState): boolean =>
-  isAtFinalMoment(state.run) || isAtConclusion(state) || (state.task.kind === 'read' && hasNothingLeftToTell(state.run))
+export const isAtEndOfPage = (state: PageState): boolean => isAtFinalMoment(state.run) || isAtConclusion(state)
 
 export const withRun = <Task extends ResolvedTask>(state: PageState<Task>, run: StageRun): PageState<Task> => ({
   ...state,

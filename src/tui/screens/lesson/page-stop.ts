@@ -13,11 +13,11 @@ const asksForMove = ({ controls }: PageState, { key }: PageStop): boolean => con
 
 /** The page's stop that the run has passed last, unless the learner has done what it asks for. */
 const currentStopOf = (state: PageState): PageStop | undefined => {
-  const { run, lesson, task } = state
+  const { run, lesson } = state
   const page = currentPageOf(state)
   const forecast = currentForecastOf(run)
-  if (forecast === null || task.kind === 'answer') return undefined
   const pages = predictionPagesOf(lesson, page)
+  if (forecast === null || (pages !== null && pages.question !== page)) return undefined
   const stops = pages === null ? page.stops : stopsOfPrediction(pages)
   const stop = stops?.[latestPageStop(forecast, momentOf(run.session))]
   // A run that is going to win has had that move.

@@ -6,7 +6,7 @@ import type { Theme } from '../../terminal/theme.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { fitProseColumns, type Layout } from '../../widgets/screen/layout.ts'
 import { type LessonState, lessonStateOf } from './lesson-state.ts'
-import { pageLines, spacedPageLines } from './page-lines.ts'
+import { fitPage } from './page-lines.ts'
 import { answerOfPage, puzzleOfPage } from './tasks/kinds.ts'
 
 /** A row for each switch, and one for all moves. */
@@ -20,9 +20,8 @@ const estimateControlRows = (state: LessonState): number => {
 /** The blank row above a task is no loss, but to lose those between paragraphs is as bad as one hidden row. */
 const countMissingRows = (state: LessonState, layout: Layout, theme: Theme): number => {
   const room = { ...layout, rows: layout.rows - (layout.sideColumns > 0 ? 0 : estimateControlRows(state)) }
-  const { length } = pageLines(state, room, theme)
-  const lostGaps = spacedPageLines(state, room, theme).length - length
-  return length - room.rows + Number(lostGaps > 1)
+  const { lines, lostGaps } = fitPage(state, room, theme)
+  return lines.length - room.rows + Number(lostGaps > 1)
 }
 
 const dependenciesOf = ({ lesson, page }: LessonState, { size }: ScreenContext): readonly unknown[] => [

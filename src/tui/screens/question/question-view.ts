@@ -18,7 +18,7 @@ export const questionViewOf = (
   layout: Layout,
   { theme }: ScreenContext,
   { heading, remark }: { readonly heading?: Line; readonly remark?: Line | null } = {},
-): PagedView => {
+): PagedView & { readonly columns: number } => {
   const { rows, stageColumns } = layout
   const question = currentQuizQuestion(quiz)
   const isOpen = quiz.feedback === null
@@ -58,6 +58,7 @@ export const questionViewOf = (
   return {
     text: { ...text, stage: { id, height: countUsedRows(stage), rows, mustBeRead: isOpen } },
     columns,
+    hasOptionsOnStage: true,
     drawStage: top => (theme.screenReader ? stage : stageInView(stage, rows, top)),
   }
 }

@@ -3,9 +3,17 @@ import { answerKeyOf, CERTAINTY_SURE } from '../../../course/questions/grade.ts'
 import { isSnippet } from '../../../course/questions/snippet.ts'
 import { inOneRow, type Line, line } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { indentLines, wrapToWidth } from '../../terminal/wrap-text.ts'
-import { asManyAsFit, fitWords, oneOf, paragraphs, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
-import { joinWithBlankRows } from '../../widgets/prose/line-blocks.ts'
+import { indentLines } from '../../terminal/wrap-text.ts'
+import {
+  asManyAsFit,
+  fitWords,
+  oneOf,
+  paragraphs,
+  spaced,
+  stacked,
+  type Words,
+  wrapped,
+} from '../../widgets/prose/forms.ts'
 import { clearQuestionEndings } from '../../widgets/prose/question-endings.ts'
 import type { Layout } from '../../widgets/screen/layout.ts'
 import { drawFix } from './fix-lines.ts'
@@ -17,12 +25,12 @@ export const wronglyAnsweredQuestions = (results: readonly AnsweredQuestion[]): 
 export const formatScore = (results: readonly Pick<AnsweredQuestion, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
-export const quizScoreLines = (results: readonly AnsweredQuestion[], columns: number): readonly Line[] => {
+export const quizScore = (results: readonly AnsweredQuestion[]): Words => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
-  return joinWithBlankRows([
+  return spaced(
     [line(`${formatScore(results)} right`, 'strong')],
-    sure.length === 0 ? [] : wrapToWidth(`Answers that you were sure of: ${formatScore(sure)} right`, columns),
-  ])
+    sure.length > 0 && `Answers that you were sure of: ${formatScore(sure)} right`,
+  )
 }
 
 /** Each right option, or each step of an `order` question, has a reason of its own. */

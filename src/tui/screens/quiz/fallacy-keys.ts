@@ -1,6 +1,5 @@
 import { QUESTIONS_PER_ROUND, quizTopicOfTrack } from '../../../course/quiz/quiz-topic.ts'
 import { whereAnswerIsExplained } from '../../../course/quiz/scores.ts'
-import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { DIGITS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import type { NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import { ENTER, ESCAPE, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
@@ -151,7 +150,7 @@ export const OPENED_ANSWER_KEYS: QuizKeys = [
     ...ENTER,
     when: explainingPageOf,
     footer: (state, context) => ({
-      label: `read the page "${sanitizeLine(explainingPageOf(state, context)!.title)}"`,
+      label: `read the page "${explainingPageOf(state, context)!.title}"`,
       short: 'read the page',
     }),
     press: (state, context) => ({ state, effects: [effectToExplain(explainingPageOf(state, context)!)] }),

@@ -7,7 +7,6 @@ import { CASES_TOPIC } from '../../../course/workshop/stand-in-cases.ts'
 import { type Line, line } from '../../terminal/line.ts'
 import { fitWords } from '../../widgets/prose/forms.ts'
 import { Lines } from '../../widgets/prose/lines.tsx'
-import { withOptionCursor } from '../../widgets/prose/numbered-options.ts'
 import { StyledText } from '../../widgets/prose/styled-text.tsx'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { bodySizeOf, isPanel, type Layout, layoutOf } from '../../widgets/screen/layout.ts'
@@ -101,16 +100,11 @@ const asideOf = (state: TopicQuizState, context: ScreenContext): string | null =
   return shown && !(caseRuns && shown.hasSeenEnd) ? shown.knobSummary : describeOrigin(state, context)
 }
 
-const withCursorOnStage = (view: PagedView, context: ScreenContext): PagedView => ({
-  ...view,
-  drawStage: top => withOptionCursor(view.drawStage?.(top) ?? [], context),
-})
-
 const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext): PagedView => {
   const { predictionRun: shown, questionIndex } = state
   const layout = paneLayoutOf({ context, aside: asideOf(state, context), notice: null })
   const { rows } = layout
-  if (shown === undefined) return withCursorOnStage(questionViewOf(quiz, layout, context), context)
+  if (shown === undefined) return questionViewOf(quiz, layout, context)
   const { height, draw } = layOutPageStage(predictionStageOf(shown), layout, context.theme)
   const id = `${questionIndex} ${shown.prediction.id}`
   // Enter leads to the whole explanation next, so there is no need to page through a part of it.

@@ -5,11 +5,9 @@ import { storyPanel } from '../../stage/story-panel.ts'
 import { formatTimeOf } from '../../stage/time-bar.ts'
 import { blankLine, type Line, line } from '../../terminal/line.ts'
 import { countUsedRows } from '../../widgets/prose/line-blocks.ts'
-import { Lines } from '../../widgets/prose/lines.tsx'
 import { StyledText, useTheme } from '../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
 import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
-import { stageTopOf, wordsInView } from '../../widgets/screen/pager.ts'
 import { progressGlyphsOf } from '../../widgets/screen/progress-marks.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { describeRewind } from '../experiment/experiment-words.ts'
@@ -61,9 +59,9 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     return <Screen {...common} fullWidthLines={lines} readingHints={hasHints ? faultHints() : []} />
   }
   const view = sandboxViewOf(state, context)
-  const { head, text, controlsAcross, unlistedKeys, hasTimeBar, verdictLines, drawStage } = view
-  const prose = <Lines lines={[...head, ...wordsInView(text, context)]} />
-  if (mode.kind === 'sweep') return <Screen {...common} prose={prose} stage={drawSweep(mode, layout, theme)} />
+  const { controlsAcross, unlistedKeys, hasTimeBar, verdictLines } = view
+  if (mode.kind === 'sweep')
+    return <Screen {...common} paged={{ ...view, drawStage: () => drawSweep(mode, layout, theme) }} />
   const time = {
     key: '',
     label: `time ${formatTimeOf(run)}  ${sandboxStatusOf(state, theme)}`,
@@ -72,9 +70,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
   return (
     <Screen
       {...common}
-      prose={prose}
-      stage={withTimeline(drawStage(stageTopOf(text, context)), state, context)}
-      screenReaderGetsFullStage
+      paged={{ ...view, drawStage: top => withTimeline(view.drawStage(top), state, context) }}
       keptRows={keptRowsOf(view, context)}
       verdictLines={verdictLines}
       controls={controlsAcross}

@@ -147,7 +147,7 @@ export const sandboxViewOf = memoizeLast(
 )
 
 /** How many rows of the panes a notice must not cover. */
-export const keptRowsOf = ({ head, text, drawStage }: ExperimentView, context: ScreenContext): number =>
+export const keptRowsOf = ({ head = [], text, drawStage }: ExperimentView, context: ScreenContext): number =>
   Math.max(
     text.isHidden ? 0 : countUsedRows([...head, ...wordsInView(text, context)]),
     countUsedRows(drawStage(stageTopOf(text, context))),

@@ -15,6 +15,7 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Size } from '../../terminal/size.ts'
 import { PLAIN_THEME, type Theme } from '../../terminal/theme.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { fitWords, stacked, wrapped } from '../../widgets/prose/forms.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
 import { listLines } from '../../widgets/prose/list.ts'
 import { textLine } from '../../widgets/prose/prose-lines.ts'
@@ -24,7 +25,7 @@ import { arrangeGoalWords, type GoalWords, MIN_ATTACK_STORY_ROWS } from '../expe
 import type { ExperimentWords } from '../experiment/experiment-layout.ts'
 import { blocksOf, listLines as faultListLines, sectionsOf } from '../experiment/experiment-words.ts'
 import { isUnderWay, phaseOf } from '../experiment/playing.ts'
-import { checklistLine, conditionMark, stepLines } from '../lesson/checklist.ts'
+import { checklistLine, conditionMark, stepWords } from '../lesson/checklist.ts'
 import { menuItemsOf } from './menus.ts'
 import { type SandboxState, taskOf } from './sandbox-state.ts'
 import { describeSweep } from './sweep.ts'
@@ -129,16 +130,12 @@ const messagesOf = (state: SandboxState, theme: Theme): readonly Line[] => {
   ]
 }
 
-const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Theme): LineBlock => [
-  ...wrapToWidth(textLine(goal.description), columns),
-  ...goalPartStates(goal, session).flatMap(({ holds, progressText }, index) =>
-    stepLines(
-      conditionMark(holds || undefined, theme),
-      { ...goal.parts[index]!, progressText },
-      { columns, isTight: true },
-    ),
-  ),
-]
+const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Theme): LineBlock => {
+  const steps = goalPartStates(goal, session).map(({ holds, progressText }, index) =>
+    stepWords(conditionMark(holds || undefined, theme), { ...goal.parts[index]!, progressText }, true),
+  )
+  return fitWords(stacked(wrapped(textLine(goal.description)), ...steps), { columns, rows: 0 }, theme)
+}
 
 const headOf = (state: SandboxState, columns: number, theme: Theme): Pick<GoalWords, 'heading' | 'steps' | 'runIn'> => {
   const { tasks, demo, plan } = state

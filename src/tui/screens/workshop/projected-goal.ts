@@ -14,10 +14,10 @@ import { routineChecklistLine } from '../lesson/tasks/routine-lines.ts'
 const MESSAGE_ROWS = 2
 
 /** A projector hides the page's words, so the goal and the page's message go under the picture. */
-export const projectedGoalLines = (state: LessonState, { size, theme, focus }: ScreenContext): readonly Line[] => {
+export const projectedGoalLines = (state: LessonState, { size, theme }: ScreenContext): readonly Line[] => {
   const routine = routineOfPage(state)
   const goal = routine || goalTaskOfPage(state) ? gameOf(state).goal : undefined
-  if (!size.isProjected || theme.screenReader || focus !== 'stage' || goal === undefined) return []
+  if (goal === undefined) return []
   const columns = bodyColumnsOf(size)
   const isReached = openGoalOfGoalPage(state) === undefined
   const checklist = routine

@@ -1,6 +1,5 @@
 import type { OptionFeedback } from '../../../course/questions/grade.ts'
 import { isPlaying, showsResult } from '../../../engine/player/playback-state.ts'
-import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { DIGITS } from '../../widgets/key-names.ts'
 import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
 import { SKIP } from '../../widgets/screen/common-keys.ts'
@@ -57,7 +56,7 @@ export const INSTRUCTOR_KEYS: KeyTable<LessonState, LessonScreenTransition> = [
     }),
     press(state, _, digit) {
       const { right, say, why } = gradedOptions(state)[Number(digit) - 1]!
-      return { state, notice: sanitizeLine(`${digit} is ${right ? 'right' : 'wrong'}: "${say}" ${why}`) }
+      return { state, notice: `${digit} is ${right ? 'right' : 'wrong'}: "${say}" ${why}` }
     },
   },
 ]

@@ -1,6 +1,7 @@
 // A screen offers its `Words` in forms from the fullest to the shortest. `fitWords` wraps and measures them, and
 // chooses. A screen reader has no last row, so it gets the fullest form, with each paragraph on one line.
 
+import type { ProseBlock } from '../../../course/lesson/prose.ts'
 import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import { sum } from '../../../engine/kernel/sum.ts'
 import { blankLine, inOneRow, type Line, line } from '../../terminal/line.ts'
@@ -8,6 +9,7 @@ import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { MAX_PROSE_COLUMNS, wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { joinBlocks, joinWithBlankRows, type LineBlock, takeBlocksThatFit } from './line-blocks.ts'
+import { proseLines } from './prose-lines.ts'
 
 /** `rows` may be infinite, and asks for the shortest form if it is 0 or less. */
 export interface Room extends Size {
@@ -33,6 +35,12 @@ export const wrapped = (text: Line, prefix?: Line): Words => {
     prefix ? wrapAfterPrefix(prefix, inOneRow(text), columns) : wrapToWidth(inOneRow(text), columns),
   )
   return ({ columns, theme }) => wrap(wrapWidthOf(columns, theme))
+}
+
+/** A lesson's paragraphs, lists, code and tables. */
+export const prose = (blocks: readonly ProseBlock[]): Words => {
+  const wrap = memoizeLast((columns: number, isSpoken: boolean) => proseLines(blocks, columns, isSpoken))
+  return ({ columns, theme }) => wrap(wrapWidthOf(columns, theme), theme.screenReader)
 }
 
 /** The first form that fits, or else the last. */
@@ -86,6 +94,12 @@ export const narrow =
   (words: Words): Words =>
   room =>
     draw(words, { ...room, columns: Math.min(room.columns, MAX_PROSE_COLUMNS) })
+
+/** Chooses a form as if the room had `count` rows fewer. */
+export const leavingRows =
+  (count: number, words: Words): Words =>
+  room =>
+    draw(words, { ...room, rows: room.rows - count })
 
 /** Blank rows in the place of words that come later, so that nothing moves when they do. */
 export const keptFreeFor =

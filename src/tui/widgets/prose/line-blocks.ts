@@ -11,14 +11,6 @@ export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
 export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] =>
   blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
 
-/** The first form that leaves `spareRows` blank, or else the first that fits at all. */
-export const firstFormThatFits = (
-  forms: readonly LineBlock[],
-  rows: number,
-  spareRows: number,
-): LineBlock | undefined =>
-  forms.find(({ length }) => length <= rows - spareRows) ?? forms.find(({ length }) => length <= rows)
-
 export const countUsedRows = (lines: LineBlock): number => 1 + lines.findLastIndex(row => plainText(row).trim() !== '')
 
 /** Adds blank rows, or cuts off the last ones, to make exactly `rows`. */

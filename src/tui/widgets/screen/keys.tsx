@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { createContext, memo, type ReactNode } from 'react'
-import { clipLine, type Line, lineWidth, paintLines, type TextSpan } from '../../terminal/line.ts'
+import { clipLine, inOneRow, type Line, line, lineWidth, paintLines, type TextSpan } from '../../terminal/line.ts'
 import { PaintedRows } from '../../terminal/rows.tsx'
+import type { Style } from '../../terminal/theme.ts'
 import { useTheme } from '../prose/styled-text.tsx'
 import { MARGIN_COLUMNS } from './layout.ts'
 
@@ -29,6 +30,9 @@ export interface KeyHint {
   readonly values?: readonly string[]
 }
 
+/** A label may come from a course. */
+const textOf = (label: string, style?: Style): Line => inOneRow(line(label, style))
+
 /** For a knob, lists its values with the current one in brackets, as in `replicas 1 [3] 5`. */
 export const hintTextAfterKey = (
   { label, current, values = current === undefined ? [] : [current] }: KeyHint,
@@ -42,7 +46,7 @@ export const hintTextAfterKey = (
   // the brackets around one of them keep them apart.
   const separator = values.length > 2 && values.some(value => /[\s,.]/.test(value)) ? ' · ' : ' '
   return [
-    { text: label },
+    ...textOf(label),
     ...values.flatMap(
       (value, index): Line => [
         { text: index === 0 ? ' ' : separator, style: 'dim' },
@@ -54,7 +58,7 @@ export const hintTextAfterKey = (
 
 export const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line =>
   hint.key === ''
-    ? [{ text: hint.label, style: 'strong' }]
+    ? textOf(hint.label, 'strong')
     : [
         { text: hint.key, style: hint.isQuiet ? 'dim' : 'key' },
         { text: ' ' },
@@ -150,7 +154,7 @@ export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowPr
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)
-  const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
+  const row = lines.flatMap((hint, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...hint])
   // `ScreenReaderStream` prints only new lines, so if the hints shared a line, a change to one would repeat them all.
   return (
     <PaintedRows

@@ -38,9 +38,15 @@ export interface PagedText {
 
 export interface PagedView {
   readonly text: PagedText
-  /** The width of the words. */
-  readonly columns: number
+  /** The width of the words, if it is not that of their pane. */
+  readonly columns?: number
+  /** The rows that stay in view above `text`. */
+  readonly head?: readonly Line[]
   drawStage?(top: number): readonly Line[]
+  /** The rows of the stage that a long notice must not take. By default, all that it uses. */
+  readonly keptStageRows?: number
+  /** Whether the cursor of a numbered list may be on the stage. */
+  readonly hasOptionsOnStage?: boolean
 }
 
 /** Words without a picture, in the fullest form that fits. If none does, enter pages through the shortest. */

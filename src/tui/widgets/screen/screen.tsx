@@ -4,6 +4,7 @@ import { type Line, line, paintLines } from '../../terminal/line.ts'
 import { PaintedRows } from '../../terminal/rows.tsx'
 import { wrapText } from '../../terminal/wrap-text.ts'
 import { fitWords, type Words } from '../prose/forms.ts'
+import { countUsedRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -29,12 +30,16 @@ export interface ScreenProps {
   readonly status?: string
   /** Fitted words and their picture. The frame shows the part that the learner has paged to, with the cursor. */
   readonly paged?: PagedView | null
+  /** Rows under the words of `paged` that are in view. */
+  readonly underWords?: readonly Line[]
+  /** Whether a long notice moves the panes of `paged` up rather than cover them. See `keptRows`. */
+  readonly keepsPanes?: boolean
   /** Words across the screen that need no paging. The frame fits them. */
   readonly words?: Words
   /** If this is a function, it is called with the number of rows that the footer leaves free, as for `stage`. */
   readonly prose?: ReactNode | ((rows: number) => ReactNode)
   /** Overrides the width of the prose, for text that also needs the stage's columns. */
-  readonly proseColumns?: number
+  readonly proseColumns?: number | undefined
   /** Omitted for a screen with prose only. */
   readonly stage?: readonly Line[] | ((rows: number) => readonly Line[])
   /** Whether the stage has one extra row. It borrows the notice's row, so a notice hides the stage's last line. */
@@ -143,9 +148,6 @@ export const paneLayoutOf = (footer: Omit<FooterProps, 'keptRows'> & { readonly 
   rows: divideRows(footer).rows,
 })
 
-/** The screen row of the stage's first row, counting from 0. A long notice moves the stage up. */
-export const stageTopRow = (footer: FooterProps): number => divideRows(footer).paneTopRow
-
 const TitleRow = ({ title, status, indicator }: ScreenProps): ReactNode => (
   <Box height={TITLE_ROWS} paddingX={MARGIN_COLUMNS} justifyContent="space-between">
     <Text wrap="truncate">
@@ -172,18 +174,27 @@ const footerHintsOf = (
   return fitCommonKeyHints(needsTab ? [...hints, tab] : hints, context.size.columns, hasHelp)
 }
 
-const panesOf = ({ context, paged, words }: ScreenProps): Partial<ScreenProps> => {
+const panesOf = ({ context, paged, words, underWords = [], keepsPanes }: ScreenProps): Partial<ScreenProps> => {
   if (words)
     return { fullWidthLines: withOptionCursor(fitWords(words, bodySizeOf(context.size), context.theme), context) }
   if (!paged) return {}
+  const { text, columns, head = [], drawStage, keptStageRows, hasOptionsOnStage } = paged
+  const lines = [...head, ...wordsInView(text, context), ...underWords]
+  const stage = drawStage?.(stageTopOf(text, context)) ?? NO_STAGE
   return {
-    prose: <Lines lines={withOptionCursor(wordsInView(paged.text, context), context)} />,
-    proseColumns: paged.columns,
-    stage: paged.drawStage?.(stageTopOf(paged.text, context)) ?? NO_STAGE,
+    prose: <Lines lines={withOptionCursor(lines, context)} />,
+    proseColumns: columns,
+    stage: hasOptionsOnStage ? withOptionCursor(stage, context) : stage,
     screenReaderGetsFullStage: true,
-    readsOn: readsOn(paged.text, context),
+    readsOn: readsOn(text, context),
+    ...(keepsPanes && {
+      keptRows: Math.max(text.isHidden ? 0 : countUsedRows(lines), keptStageRows ?? countUsedRows(stage)),
+    }),
   }
 }
+
+/** The screen row of the stage's first row, counting from 0. A long notice moves the stage up. */
+export const stageTopRow = (footer: FooterProps): number => divideRows(footer).paneTopRow
 
 /** The frame of every screen: its margins, its title, its panes, a row for notices and a row of keys. */
 export const Screen = (given: ScreenProps): ReactNode => {

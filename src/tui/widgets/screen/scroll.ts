@@ -31,30 +31,24 @@ export const scrollWindowOf = (lines: readonly Line[], { size, theme }: ScreenCo
   }
 }
 
+const DIRECTIONS = [
+  { keys: ['up', 'pageup', 'home', 'k', 'g'], more: 'more above', isAtEdge: 'isAtStart', edge: 'top' },
+  { keys: ['down', 'pagedown', 'end', 'j', 'G'], more: 'more below', isAtEdge: 'isAtEnd', edge: 'end' },
+] as const
+
 /** The rows that scroll a window, or say that it goes no further. `withTop` stores the new offset. */
 export const scrollKeys = <State, Result, Context>(
   windowOf: NoInfer<(state: State, context: Context) => ScrollWindow>,
   withTop: NoInfer<(state: State, top: number) => Result>,
   priority = 0,
-): KeyGroup<State, Result, Context> => {
-  const press = (state: State, context: Context, key: string): Result =>
-    withTop(state, windowOf(state, context).topAfterKey(key))
-  return group([
-    {
-      keys: ['up', 'pageup', 'home', 'k', 'g'],
-      named: ['up'],
+): KeyGroup<State, Result, Context> =>
+  group(
+    DIRECTIONS.map(({ keys, more, isAtEdge, edge }) => ({
+      keys,
+      named: keys.slice(0, 1),
       label: 'scroll',
-      footer: { label: 'more above', priority },
-      whyNot: (state, context) => windowOf(state, context).isAtStart && 'This is the top of the page.',
-      press,
-    },
-    {
-      keys: ['down', 'pagedown', 'end', 'j', 'G'],
-      named: ['down'],
-      label: 'scroll',
-      footer: { label: 'more below', priority },
-      whyNot: (state, context) => windowOf(state, context).isAtEnd && 'This is the end of the page.',
-      press,
-    },
-  ])
-}
+      footer: { label: more, priority },
+      whyNot: (state, context) => windowOf(state, context)[isAtEdge] && `This is the ${edge} of the page.`,
+      press: (state, context, key) => withTop(state, windowOf(state, context).topAfterKey(key)),
+    })),
+  )

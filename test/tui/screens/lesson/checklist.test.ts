@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
-import { stepLines } from '../../../../src/tui/screens/lesson/checklist.ts'
+import { stepWords } from '../../../../src/tui/screens/lesson/checklist.ts'
 import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { PLAIN_THEME } from '../../../../src/tui/terminal/theme.ts'
+import { fitWords } from '../../../../src/tui/widgets/prose/forms.ts'
 
 it.each([
   [{ description: 'no order fails', denies: true }, '3', 'no order fails (now 3)'],
@@ -8,6 +10,7 @@ it.each([
   [{ description: 'all 12 are sent', total: '12' }, '4', 'all 12 are sent: 4'],
   [{ description: 'all 12 are sent', total: '12' }, '12', 'all 12 are sent'],
 ])('the step %j with the number %s reads "%s"', (step, progressText, expected) => {
-  const rows = stepLines([], { ...step, progressTemplate: '{ok}', progressText }, { columns: 30, isTight: false })
+  const words = stepWords([], { ...step, progressTemplate: '{ok}', progressText }, false)
+  const rows = fitWords(words, { columns: 30, rows: 9 }, PLAIN_THEME)
   expect(rows.map(row => plainText(row).trim())).toEqual([expected])
 })

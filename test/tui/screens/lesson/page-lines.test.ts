@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { inlinesOfBlock } from '../../../../src/course/lesson/prose.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
-import { pageLines } from '../../../../src/tui/screens/lesson/page-lines.ts'
+import { fitPage } from '../../../../src/tui/screens/lesson/page-lines.ts'
 import { plainText } from '../../../../src/tui/terminal/line.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { layoutOf } from '../../../../src/tui/widgets/screen/layout.ts'
@@ -14,7 +14,7 @@ const open = () => new Trial(bundledCourse).openLesson('start/one-click')
 it('draws a page in exactly the lines that were measured', () => {
   const { model, lesson, rows } = open()
   const layout = layoutOf(model.size)
-  const measured = pageLines(lesson, layout, model.theme).map(row => plainText(row).trimEnd())
+  const measured = fitPage(lesson, layout, model.theme).lines.map(row => plainText(row).trimEnd())
   const drawn = rows.slice(layout.paneTopRow).map(row => row.slice(1, 1 + layout.proseColumns).trimEnd())
   expect(drawn.slice(0, measured.length)).toEqual(measured)
 })

@@ -1,11 +1,12 @@
 import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { goalsOfTask } from '../../../../course/play/task.ts'
 import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
 import { type DefinitionPath, LabError } from '../../../../engine/lab/definition/lab-error.ts'
 import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
 import { formatCommand } from '../../../../engine/lab/language/command-text.ts'
 import { WAY_BACK } from '../../../../engine/player/experiment/attack.ts'
 import { PLAIN_THEME } from '../../../terminal/theme.ts'
-import { wrapToWidth } from '../../../terminal/wrap-text.ts'
+import { fitWords, stacked } from '../../../widgets/prose/forms.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
 import { attackVerdictOf, hasWonAttack } from '../../experiment/act.ts'
 import { MIN_ATTACK_STORY_ROWS } from '../../experiment/attack-words.ts'
@@ -14,17 +15,17 @@ import { initialExperimentState } from '../../experiment/opening.ts'
 import { describeWalk, type Obstacle, repeatAttempt, startWalk, withWaits } from '../../experiment/walk.ts'
 import { faultGoalOf, whyExperimentIsClosed } from '../fault-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
-import { goalLines } from '../tasks/goal-lines.ts'
+import { goalWords } from '../tasks/goal-lines.ts'
 
 /** Whether the message fits at 80x24, with the title, the goal's steps and some of the story. */
 export const hasRoomInAttack = (page: LessonState, message: string): boolean => {
   const { proseColumns: columns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
-  const used = [
-    wrapToWidth(currentPageOf(page).title, columns),
-    goalLines(faultGoalOf(page)!, false, page, { columns, isTight: true }, PLAIN_THEME),
-    wrapToWidth(message, columns),
-  ]
-  return used.flat().length + MIN_ATTACK_STORY_ROWS <= rows
+  const used = stacked(
+    currentPageOf(page).title,
+    goalWords(faultGoalOf(page)!, false, page, true, PLAIN_THEME),
+    message,
+  )
+  return fitWords(used, { columns, rows }, PLAIN_THEME).length + MIN_ATTACK_STORY_ROWS <= rows
 }
 
 const messagesOf = (goal: Goal): readonly (readonly [DefinitionPath, string])[] => {
@@ -50,7 +51,7 @@ const describeObstacle = (obstacle: Obstacle, page: string, miss: string): strin
 
 function* findErrors(page: LessonState, goal: Goal): Generator<readonly [DefinitionPath, string]> {
   const { id } = currentPageOf(page)
-  if (page.task.kind === 'goal' && page.task.goals.length > 1)
+  if (goalsOfTask(page.task).length > 1)
     return yield [
       ['faults'],
       `the page ${id} has another goal beside this one, which takes faults; give it a page of its own.`,

@@ -19,16 +19,17 @@ import { layOutMap } from '../../../stage/map/place-cards.ts'
 import { layOutStage, nodesWithOverlongCardText } from '../../../stage/stage.ts'
 import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { wrapToWidth } from '../../../terminal/wrap-text.ts'
+import { fitWords, stacked, type Words } from '../../../widgets/prose/forms.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../../../widgets/screen/layout.ts'
 import { startQuiz } from '../../question/quiz-state.ts'
 import { faultGoalOf } from '../fault-keys.ts'
 import { fullWidthPageFitErrors } from '../full-width-page.ts'
 import { initialLessonStateAt, type LessonState } from '../lesson-state.ts'
-import { pageLines } from '../page-lines.ts'
+import { fitPage } from '../page-lines.ts'
 import { withTaskChanges } from '../page-state.ts'
-import { countAnswerRows } from '../tasks/answer.ts'
+import { shortestAnswerOf } from '../tasks/answer.ts'
 import { answerOfPage, isOnlyRead, puzzleOfPage, questionsOfPage } from '../tasks/kinds.ts'
-import { countExplanationRows } from '../tasks/puzzle-lines.ts'
+import { explanationParagraphs } from '../tasks/puzzle-lines.ts'
 import { hasRoomInAttack } from './check-attack.ts'
 import { findExperimentErrors } from './check-experiment.ts'
 import { findMachineProblems } from './check-machine.ts'
@@ -45,6 +46,9 @@ export interface PageProblem {
 
 const layout = PICTURE_LAYOUT
 const PANE_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
+
+const countRows = (words: Words): number =>
+  fitWords(words, { columns: layout.proseColumns, rows: 0 }, PLAIN_THEME).length
 
 /** Finds the authoring mistakes that show only when the pages are drawn and played at 80x24. */
 export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages): readonly PageProblem[] => {
@@ -131,7 +135,7 @@ const cardPathOf = ({ nodes, definition }: Lab, { showList }: Page, id: string):
 const explanationFitErrors = (state: LessonState): readonly string[] => {
   const task = puzzleOfPage(state)
   if (task === null || task.puzzle.explanation === null) return []
-  const rows = countExplanationRows(task.puzzle.explanation, layout.proseColumns)
+  const rows = countRows(stacked(...explanationParagraphs(task.puzzle.explanation)))
   if (rows <= layout.rows) return []
   return [
     `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
@@ -181,9 +185,7 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
 
 const countProseRows = (state: LessonState): number => {
   const task = answerOfPage(state)
-  return task
-    ? countAnswerRows({ ...state, task }, layout.proseColumns, PLAIN_THEME)
-    : pageLines(state, layout, PLAIN_THEME).length
+  return task ? countRows(shortestAnswerOf({ ...state, task })) : fitPage(state, layout, PLAIN_THEME).lines.length
 }
 
 /** A short verdict may push the start of the text out of view, but a long one has to fit below the goal. */

@@ -1,10 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatTimeOf } from '../../../stage/time-bar.ts'
-import { countUsedRows } from '../../../widgets/prose/line-blocks.ts'
-import { Lines } from '../../../widgets/prose/lines.tsx'
 import type { ScreenComponentProps } from '../../../widgets/screen/context.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
-import { stageTopOf, wordsInView } from '../../../widgets/screen/pager.ts'
 import { Screen } from '../../../widgets/screen/screen.tsx'
 import { type ExperimentState, isAttack } from '../../experiment/experiment-state.ts'
 import { statusOf } from '../../experiment/experiment-status.ts'
@@ -20,13 +17,9 @@ const furtherReadingOf = ({ page }: ExperimentState): readonly KeyHint[] =>
 
 export const ExperimentScreen = ({ context, state }: ScreenComponentProps<ExperimentState>): ReactNode => {
   const { page, list, run } = state
-  const { head, text, controlsAcross, unlistedKeys, hasTimeBar, verdictLines, drawStage } = experimentViewOf(
-    state,
-    context,
-  )
+  const view = experimentViewOf(state, context)
+  const { controlsAcross, unlistedKeys, hasTimeBar, verdictLines } = view
   const title = titleOf(page, context)
-  const lines = [...head, ...wordsInView(text, context)]
-  const stage = drawStage(stageTopOf(text, context))
   const time = hasTimeBar
     ? []
     : [{ key: '', label: `time ${formatTimeOf(run)}  ${statusOf(state, context.theme)}`, short: formatTimeOf(run) }]
@@ -35,10 +28,8 @@ export const ExperimentScreen = ({ context, state }: ScreenComponentProps<Experi
       context={context}
       title={title}
       indicator={<LessonProgressIndicator context={context} state={page} title={title} />}
-      prose={<Lines lines={lines} />}
-      stage={stage}
-      screenReaderGetsFullStage
-      keptRows={Math.max(text.isHidden ? 0 : countUsedRows(lines), countUsedRows(stage))}
+      paged={view}
+      keepsPanes
       verdictLines={verdictLines}
       controls={controlsAcross}
       notice={context.notice ?? (list && describeRewind(state, list))}

@@ -14,13 +14,11 @@ import { type Line, lineWidth } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { countUsedRows, padded } from '../../../widgets/prose/line-blocks.ts'
-import { Lines } from '../../../widgets/prose/lines.tsx'
-import { withOptionCursor } from '../../../widgets/prose/numbered-options.ts'
 import { StyledText } from '../../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../../../widgets/screen/context.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
 import { bodyColumnsOf, layoutOf, rowsAboveKeys } from '../../../widgets/screen/layout.ts'
-import { type PagedText, readsOn, stageTopOf, wordsInView } from '../../../widgets/screen/pager.ts'
+import { type PagedText, readsOn, wordsInView } from '../../../widgets/screen/pager.ts'
 import { readingHintsAfter } from '../../../widgets/screen/reading-hints.ts'
 import { Screen } from '../../../widgets/screen/screen.tsx'
 import { describeStepsToQuiz } from '../../route/route-overview.ts'
@@ -200,26 +198,21 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const hasHintsInPane = view.hasTallStage && context.notice === null && !context.theme.screenReader
   const below = [...controlsUnderWords, ...(hasHintsInPane ? [readingHintsAfter([], row, view.columns)] : [])]
   const words = below.length === 0 ? lines : [...padded(lines, text.rows), ...below]
-  const drawn = view.drawStage?.(stageTopOf(text, context)) ?? []
-  const stage = kindOf(state).hasOptionsOnStage ? withOptionCursor(drawn, context) : drawn
   return (
     <Screen
       context={context}
       title={title}
       indicator={<LessonProgressIndicator context={context} state={state} title={title} />}
-      prose={<Lines lines={withOptionCursor(words, context)} />}
-      proseColumns={view.columns}
-      stage={stage}
+      paged={{ ...view, hasOptionsOnStage: kindOf(state).hasOptionsOnStage === true }}
+      underWords={words.slice(inView.length)}
+      keepsPanes
       {...(timeline && { fullWidthLines: timeline })}
       hasTallStage={view.hasTallStage ?? false}
-      screenReaderGetsFullStage
-      keptRows={Math.max(text.isHidden ? 0 : countUsedRows(words), view.keptStageRows ?? countUsedRows(stage))}
       verdictLines={view.verdictLines ?? []}
       controls={controls}
       notice={noticeOf(state, context, readsOn(text, context))}
       readingHints={hasHintsInPane ? [] : context.notice === null ? row : usualHints}
       hasHintsUnderStage={isFull}
-      readsOn={readsOn(text, context)}
       footerWord={footerWordOf(state, view)}
     />
   )

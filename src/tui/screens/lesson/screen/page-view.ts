@@ -15,7 +15,7 @@ import { type PagedText, type PagedView, titleAboveRest } from '../../../widgets
 import { paneLayoutOf } from '../../../widgets/screen/screen.tsx'
 import { questionViewOf } from '../../question/question-view.ts'
 import { drawLessonQuizResult } from '../../question/result.ts'
-import { projectedAnswerLines, projectsWholeAnswer } from '../../workshop/projected-answer.ts'
+import { projectedAnswerOf } from '../../workshop/projected-answer.ts'
 import { projectedGoalLines } from '../../workshop/projected-goal.ts'
 import { controlsAcrossOf, drawControls } from '../draw-controls.ts'
 import { fullWidthPageLines } from '../full-width-page.ts'
@@ -23,24 +23,24 @@ import type { FurtherKeys } from '../further-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { drawNumberedControls, numberedControlsAcross } from '../numbered-controls.ts'
 import { pageWordsOf, stagePlanOf, wideVerdictOf } from '../page-frame.ts'
-import { pageLines } from '../page-lines.ts'
+import { fitPage } from '../page-lines.ts'
 import { pageMessageOf } from '../page-message.ts'
 import { pageStageOf } from '../page-run.ts'
 import { isStageEmpty, layOutPageStage, planStage, rowsAboveStory } from '../page-stage.ts'
 import { showsSolvedText } from '../page-state.ts'
 import { isMidRun } from '../page-status.ts'
 import { answerOfPage, kindOf, questionsOfPage, quizOfPage, unplayedPredictionOf } from '../tasks/kinds.ts'
+import { questionHeadingOf } from '../tasks/questions.ts'
 import { situationOnPage } from '../tasks/routine-state.ts'
 import { searchForTip } from '../tips.ts'
 
 /** What a lesson's page puts where, before anything is scrolled. */
 export interface PageView extends PagedView {
+  readonly columns: number
   /** The height of the words' column, if `text` leaves a row of it blank. */
   readonly columnRows?: number
   /** Takes the place of both panes. */
   readonly timeline?: readonly Line[]
-  /** The rows of the stage that a long notice must not take. */
-  readonly keptStageRows?: number
   readonly hasTallStage?: boolean
   readonly hasControlsOnStage?: boolean
   readonly controlsUnderWords?: readonly Line[]
@@ -138,8 +138,10 @@ const withStage = (
   const { size, theme, focus } = context
   const { lesson, page } = state
   const stage = pageStageOf(state)
-  const goalLines = projectedGoalLines(state, context)
-  const caption = [...goalLines, ...projectedAnswerLines(state, context)]
+  const hasCaption = size.isProjected && !theme.screenReader && focus === 'stage'
+  const goalLines = hasCaption ? projectedGoalLines(state, context) : []
+  const answer = hasCaption ? projectedAnswerOf(state, context) : null
+  const caption = answer?.lines ?? goalLines
   // A stage with controls is planned for the full height, because `placeControls` found room for them in that plan.
   const planned = { ...pane, rows: (words.hasControlsOnStage ? layoutOf(size) : pane).rows - caption.length }
   const plan = planStage(stage, planned)
@@ -150,7 +152,7 @@ const withStage = (
     isHidden && goalLines.length === 0
       ? withVerdictOnly(words, state, context, planned.rows - plan.minPictureRows)
       : words
-  const text = { ...view.text, isHidden, ...(projectsWholeAnswer(state, context) && { lines: [] }) }
+  const text = { ...view.text, isHidden, ...(answer?.isWhole && { lines: [] }) }
 
   const hasColumnToItself = pane.sideColumns > 0 || (plan.controls === 'elsewhere' && !view.controlsAcross?.length)
   const hasTallStage = isPanel(pane) && !hasNotice && hasColumnToItself && plan.idealPictureRows > pane.rows
@@ -196,14 +198,15 @@ const computeView = (state: LessonState, context: ScreenContext, notice: string 
   }
   if (!state.opening && !questions) return viewOfRun(state, context, notice)
   const quiz = state.opening ? null : quizOfPage(state)
-  if (quiz !== null) {
-    const heading = line(`Question ${quiz.questionIndex + 1} of ${quiz.questions.length}`, 'title')
-    return questionViewOf(quiz, layout, context, { heading, remark: pageMessageOf(state, theme) })
-  }
+  if (quiz !== null)
+    return questionViewOf(quiz, layout, context, {
+      heading: questionHeadingOf(quiz),
+      remark: pageMessageOf(state, theme),
+    })
   const result = questions && !state.opening ? drawLessonQuizResult(questions.results, layout, theme) : []
   const isHidden = !layout.isSideBySide && focus === 'stage' && result.length > 0
   return {
-    text: { ...text, lines: pageLines(state, layout, theme), isHidden },
+    text: { ...text, lines: fitPage(state, layout, theme).lines, isHidden },
     columns: layout.proseColumns,
     drawStage: () => result,
   }

@@ -5,13 +5,22 @@ import { hasMoves } from '../../../../engine/player/direction.ts'
 import { isAtFinalMoment } from '../../../../engine/player/playback.ts'
 import { type Line, line, lineWidth } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
-import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
-import { conditionMark, stepLines, type TaskRoom } from '../checklist.ts'
+import { wrapWidthOf } from '../../../terminal/wrap-text.ts'
+import { fitWords, stacked, type Words } from '../../../widgets/prose/forms.ts'
+import { conditionMark, headline, stepWords } from '../checklist.ts'
 import { type PageState, shownRunOf } from '../page-state.ts'
 
+/** The remark may reach into the gap beside the pane, because a further row would move the steps. */
+const withRemark =
+  (heading: Words, remark: Line): Words =>
+  room => {
+    const rows = fitWords(heading, room, room.theme)
+    const remarked = [...(rows.at(-1) ?? []), ...remark]
+    return lineWidth(remarked) <= wrapWidthOf(room.columns, room.theme) + 2 ? rows.with(-1, remarked) : rows
+  }
+
 /** A step is ticked while it holds, and crossed once it cannot hold in this run. */
-export const goalLines = (goal: Goal, isReached: boolean, state: PageState, room: TaskRoom, theme: Theme): Line[] => {
-  const { columns } = room
+export const goalWords = (goal: Goal, isReached: boolean, state: PageState, isTight: boolean, theme: Theme): Words => {
   const run = shownRunOf(state)
   const parts = goalPartStates(goal, run.session)
   const isOver = hasMoves(run.direction) ? run.session.ended : isAtFinalMoment(run)
@@ -23,14 +32,12 @@ export const goalLines = (goal: Goal, isReached: boolean, state: PageState, room
     isReached && !hasFailedSince
       ? conditionMark(true, theme)
       : line(`${parts.some(({ holds }) => holds) ? theme.glyph.half : theme.glyph.open} `)
-  const checklist = goal.parts.flatMap((part, index) => {
+  const checklist = goal.parts.map((part, index) => {
     const { holds = false, progressText = null } = parts[index] ?? {}
-    const step = { ...part, progressText: holds && room.isTight ? null : progressText }
-    return stepLines(conditionMark(holds || (fails[index] ? false : undefined), theme), step, room)
+    const step = { ...part, progressText: holds && isTight ? null : progressText }
+    return stepWords(conditionMark(holds || (fails[index] ? false : undefined), theme), step, isTight)
   })
-  const heading = wrapAfterPrefix(mark, line(goal.description, 'strong'), columns)
-  if (!isReached || hasFailedSince || parts.every(({ holds }) => holds)) return [...heading, ...checklist]
-  // The remark may reach into the gap beside the pane, because a further row would move the steps.
-  const remarked = [...(heading.at(-1) ?? []), ...line(' (done before)', 'dim')]
-  return [...(lineWidth(remarked) <= columns + 2 ? heading.with(-1, remarked) : heading), ...checklist]
+  const heading = headline(mark, goal.description)
+  const isDoneBefore = isReached && !hasFailedSince && !parts.every(({ holds }) => holds)
+  return stacked(isDoneBefore ? withRemark(heading, line(' (done before)', 'dim')) : heading, ...checklist)
 }

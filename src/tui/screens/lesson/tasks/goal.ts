@@ -14,16 +14,15 @@ import { createStageRun, withDirection } from '../../../../engine/player/stage-r
 import { type Verdict, verdictToShow } from '../../../../engine/player/verdict.ts'
 import { line } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
-import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../../terminal/wrap-text.ts'
-import { joinWithBlankRows, type LineBlock } from '../../../widgets/prose/line-blocks.ts'
-import { proseLines, textLine } from '../../../widgets/prose/prose-lines.ts'
+import { oneOf, prose, spaced, stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
+import { textLine } from '../../../widgets/prose/prose-lines.ts'
 import type { Layout } from '../../../widgets/screen/layout.ts'
-import { conditionMark, type TaskRoom } from '../checklist.ts'
+import { conditionMark, headline, roomyOrTight } from '../checklist.ts'
 import { type PageState, shownVerdictOf, showsSolvedText, withRun, withTaskChanges } from '../page-state.ts'
 import { hasTimeBar } from '../run-status.ts'
 import { describeEarlierWin, isSameSetting, triesHeadingsOf, tryOfGoal, withTry } from '../tries.ts'
 import { eventOfFailedTry, newFailedTry } from './failed-try.ts'
-import { goalLines } from './goal-lines.ts'
+import { goalWords } from './goal-lines.ts'
 import { canTryAgain, nextStepOf } from './next-step.ts'
 import {
   type EnterAction,
@@ -151,29 +150,19 @@ const showNextTip = (state: GoalState): TaskTransition<GoalTask> => {
   return showTipOrSolution(state, goal, before => showSolution(before, goal))
 }
 
-const checklistLines = (state: GoalState, room: TaskRoom, theme: Theme): LineBlock => {
+const checklistOf = (state: GoalState, isTight: boolean, theme: Theme): Words => {
   const { goals, reached } = state.task
-  return joinWithBlankRows(goals.map(goal => goalLines(goal, reached.includes(goal.id), state, room, theme)))
+  return spaced(...goals.map(goal => goalWords(goal, reached.includes(goal.id), state, isTight, theme)))
 }
 
 /** The goal's `why` leads into the page's text for a win. The steps give way first, because they are all ticked. */
-export const solvedPaneOf = (
-  state: PageState,
-  headlinesIn: (columns: number) => LineBlock,
-  checklistIn: (columns: number) => LineBlock,
-  { proseColumns, rows, isLow }: Layout,
-  theme: Theme,
-): LineBlock | null => {
+export const solvedPaneOf = (state: PageState, headlines: Words, checklist: Words, { isLow }: Layout): Words => {
   if (!showsSolvedText(state)) return null
   const { title, onceSolved = [] } = currentPageOf(state)
-  const columns = wrapWidthOf(proseColumns, theme)
-  const heading = wrapToWidth(line(title, 'title'), columns)
-  const why = wrapToWidth(textLine(shownVerdictOf(state)?.text ?? ''), columns)
-  const words = joinWithBlankRows([why, proseLines(onceSolved, columns, theme.screenReader)])
-  const goals = headlinesIn(columns)
-  const roomy = joinWithBlankRows([heading, checklistIn(columns), words])
-  if (roomy.length <= rows && !isLow) return roomy
-  return joinWithBlankRows([[...heading, ...goals], words])
+  const heading = wrapped(line(title, 'title'))
+  const words = spaced(wrapped(textLine(shownVerdictOf(state)?.text ?? '')), prose(onceSolved))
+  const brief = spaced(stacked(heading, headlines), words)
+  return isLow ? brief : oneOf(spaced(heading, checklist, words), brief)
 }
 
 const whyWhatIfWaits = ({ task, run, controls, replacedRun }: GoalState): string | null => {
@@ -220,18 +209,11 @@ export const goalKind: TaskKind<GoalTask> = {
   onOpened: state => (state.lesson.pageShownSolved === currentPageOf(state).id ? showSolved(state) : { state }),
   keys: [{ keys: ['t'], whyNot: whyNoTip, press: showNextTip }],
   judge,
-  lines: checklistLines,
-  wholePane: (state, layout, theme) =>
-    solvedPaneOf(
-      state,
-      columns =>
-        state.task.goals.flatMap(({ description }) =>
-          wrapAfterPrefix(conditionMark(true, theme), line(description, 'strong'), columns),
-        ),
-      columns => checklistLines(state, { columns, isTight: true }, theme),
-      layout,
-      theme,
-    ),
+  words: (state, theme) => roomyOrTight(isTight => checklistOf(state, isTight, theme)),
+  wholePane(state, layout, theme) {
+    const headlines = state.task.goals.map(({ description }) => headline(conditionMark(true, theme), description))
+    return solvedPaneOf(state, stacked(...headlines), () => checklistOf(state, true, theme), layout)
+  },
   prompt(state, hasTurnedSwitch) {
     const { task, run, tries, controls } = state
     const isFirstTry = task.reached.length === 0 && showsResult(run) && tries.length <= 1

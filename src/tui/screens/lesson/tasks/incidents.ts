@@ -48,7 +48,7 @@ export const incidentsKind: TaskKind<IncidentsTask> = {
     for (const event of events) if (event.kind === 'incident-solved') shareTexts[event.incident] ??= event.result
     return withTaskChanges(state, { shareTexts })
   },
-  lines: ({ task }) =>
+  words: ({ task }) =>
     task.incidents.map(id => [...line(`${id} `, 'key'), ...describeIncident(id, task.shareTexts[id])]),
   options: ({ task }) => ({ id: 'incidents', digits: task.incidents.map(Number) }),
 }

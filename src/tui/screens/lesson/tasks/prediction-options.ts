@@ -3,11 +3,11 @@ import { lessonProgress, type Progress } from '../../../../course/learner/progre
 import { indexOfStoredId } from '../../../../course/migrations/progress/stored-ids.ts'
 import type { TaskOf } from '../../../../course/play/task.ts'
 import type { PredictionQuestion } from '../../../../engine/lab/definition/tasks.ts'
-import { type Line, line, lineWidth } from '../../../terminal/line.ts'
-import type { Theme } from '../../../terminal/theme.ts'
-import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
+import { line, lineWidth } from '../../../terminal/line.ts'
+import { wrapAfterPrefix, wrapWidthOf } from '../../../terminal/wrap-text.ts'
+import type { Words } from '../../../widgets/prose/forms.ts'
 import { hasNumericOption } from '../../../widgets/prose/numbered-options.ts'
-import { withNoBreakSpaces } from '../../../widgets/prose/prose-lines.ts'
+import { textLine } from '../../../widgets/prose/prose-lines.ts'
 import { conditionMark } from '../checklist.ts'
 import type { PageState } from '../page-state.ts'
 
@@ -39,26 +39,27 @@ export const savedPredictionOptionIndex = (
 }
 
 /** There is always room for the marks, so that nothing moves when they appear. */
-export const optionLines = (
-  { kind, prediction, order, chosenIndex, correctIndex }: OptionsTask,
-  columns: number,
-  theme: Theme,
-  shown: readonly (number | null)[] = order,
-): readonly Line[] => {
-  const gap = hasNumericOption(prediction.options.map(({ say }) => say)) ? ') ' : ' '
-  const isOpen = kind === 'predict' && chosenIndex === null && correctIndex === null
-  return order.flatMap((index, position) => {
-    if (!shown.includes(index)) return []
-    const [isChosen, isRight] = [index === chosenIndex, index === correctIndex]
-    const pending = line(isChosen ? `${theme.glyph.now} ` : '  ', 'accent')
-    const mark = correctIndex !== null && (isChosen || isRight) ? conditionMark(isRight, theme) : pending
-    const style = isRight || (isChosen && correctIndex === null) ? 'strong' : isChosen || isOpen ? 'plain' : 'dim'
-    const text = line(withNoBreakSpaces(prediction.options[index]?.say ?? ''), style)
-    const rows = wrapAfterPrefix([...mark, ...line(`${position + 1}${gap}`, isOpen ? 'key' : 'dim')], text, columns)
-    const labelled = [...(rows.at(-1) ?? []), ...line('  your answer', 'dim')]
-    return isChosen && correctIndex !== null && lineWidth(labelled) <= columns ? rows.with(-1, labelled) : rows
-  })
-}
+export const optionWords =
+  (
+    { kind, prediction, order, chosenIndex, correctIndex }: OptionsTask,
+    shown: readonly (number | null)[] = order,
+  ): Words =>
+  ({ columns: width, theme }) => {
+    const columns = wrapWidthOf(width, theme)
+    const gap = hasNumericOption(prediction.options.map(({ say }) => say)) ? ') ' : ' '
+    const isOpen = kind === 'predict' && chosenIndex === null && correctIndex === null
+    return order.flatMap((index, position) => {
+      if (!shown.includes(index)) return []
+      const [isChosen, isRight] = [index === chosenIndex, index === correctIndex]
+      const pending = line(isChosen ? `${theme.glyph.now} ` : '  ', 'accent')
+      const mark = correctIndex !== null && (isChosen || isRight) ? conditionMark(isRight, theme) : pending
+      const style = isRight || (isChosen && correctIndex === null) ? 'strong' : isChosen || isOpen ? 'plain' : 'dim'
+      const text = textLine(prediction.options[index]?.say ?? '', style)
+      const rows = wrapAfterPrefix([...mark, ...line(`${position + 1}${gap}`, isOpen ? 'key' : 'dim')], text, columns)
+      const labelled = [...(rows.at(-1) ?? []), ...line('  your answer', 'dim')]
+      return isChosen && correctIndex !== null && lineWidth(labelled) <= columns ? rows.with(-1, labelled) : rows
+    })
+  }
 
 export const feedbackOnAnswer = (task: OptionsTask): string | null => {
   const why =

@@ -27,7 +27,7 @@ import { digitsUpTo } from '../../../widgets/prose/numbered-options.ts'
 import { ENTER } from '../../../widgets/screen/common-keys.ts'
 import { when } from '../../../widgets/screen/key-table.ts'
 import { type PageState, withRun, withTaskChanges } from '../page-state.ts'
-import { correctOptionEvents, feedbackOnAnswer, type Marks, optionLines } from './prediction-options.ts'
+import { correctOptionEvents, feedbackOnAnswer, type Marks, optionWords } from './prediction-options.ts'
 import {
   type EnterAction,
   stayOnEnter,
@@ -172,7 +172,7 @@ export const predictionKind: TaskKind<PredictionTask> = {
     // A workshop's participants discuss and vote again before they watch.
     return isSaved && chosenIndex !== null && phase === 'asking' ? startPredictionRun(state) : state
   },
-  lines: ({ task }, { columns }, theme) => optionLines(task, columns, theme),
+  words: ({ task }) => optionWords(task),
   feedback: ({ task }) => feedbackOnAnswer(task),
   status(state, { kind }) {
     if (kind !== 'waits') return null

@@ -1,5 +1,6 @@
 import { lessonProgress } from '../../../../course/learner/progress.ts'
 import { isPlaying } from '../../../../engine/player/playback-state.ts'
+import { roomyOrTight } from '../checklist.ts'
 import { isSameSetting } from '../tries.ts'
 import { canTryAgain, nextStepOf } from './next-step.ts'
 import {
@@ -13,7 +14,7 @@ import {
   restartPuzzle,
   tickPuzzle,
 } from './puzzle-keys.ts'
-import { breakPuzzleLines, explainedPuzzleLines, holdPuzzleLines } from './puzzle-lines.ts'
+import { breakPuzzleWords, explainedPuzzleWords, holdPuzzleWords } from './puzzle-lines.ts'
 import { dayResultsOf, isUnsolved, NEW_ATTEMPT_FIELDS, type PuzzleState, type PuzzleTask } from './puzzle-state.ts'
 import { type EnterAction, stayOnEnter, type TaskKind, tryAgainOnEnter, turnPageOnEnter } from './task-kind.ts'
 
@@ -69,13 +70,11 @@ export const puzzleKind: TaskKind<PuzzleTask> = {
   onTick: tickPuzzle,
   finishComputing: finishTesting,
   judge: judgePuzzle,
-  lines: (state, room, theme) =>
-    (state.task.puzzle.kind === 'hold' ? holdPuzzleLines : breakPuzzleLines)(state, room, theme),
-  wholePane(state, layout, theme) {
-    const { phase, puzzle } = state.task
-    if (phase !== 'explained' || puzzle.explanation === null) return null
-    return explainedPuzzleLines(state, puzzle.explanation, layout, theme)
-  },
+  words: (state, theme) =>
+    roomyOrTight(isTight =>
+      (state.task.puzzle.kind === 'hold' ? holdPuzzleWords : breakPuzzleWords)(state, isTight, theme),
+    ),
+  wholePane: explainedPuzzleWords,
   prompt({ task, tries }) {
     if (task.phase === 'explained') return ''
     if (task.puzzle.kind === 'break') return null

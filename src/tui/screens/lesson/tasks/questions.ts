@@ -1,8 +1,8 @@
 import { lessonProgress } from '../../../../course/learner/progress.ts'
 import type { TaskOf } from '../../../../course/play/task.ts'
 import { RETRY_QUIZ_ID } from '../../../../course/quiz/scores.ts'
-import { line } from '../../../terminal/line.ts'
-import { joinWithBlankRows } from '../../../widgets/prose/line-blocks.ts'
+import { type Line, line } from '../../../terminal/line.ts'
+import { spaced } from '../../../widgets/prose/forms.ts'
 import { BACK_FROM_FIELD_KEY, BACK_FROM_FIELD_NOTICE } from '../../../widgets/prose/text-field.ts'
 import { SKIP } from '../../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
@@ -19,7 +19,7 @@ import {
   startQuiz,
   withGradedAnswer,
 } from '../../question/quiz-state.ts'
-import { quizScoreLines, wronglyAnsweredQuestions } from '../../question/result.ts'
+import { quizScore, wronglyAnsweredQuestions } from '../../question/result.ts'
 import { type PageState, type QuizProgress, withTaskChanges } from '../page-state.ts'
 import {
   skipHintOf,
@@ -38,6 +38,9 @@ type QuestionsTransition = TaskTransition<QuestionsTask>
 const askedQuizOf = ({ task }: QuestionsState): QuizState => task.quiz!
 
 const inputOf = (state: QuestionsState): AnswerInput => askedQuizOf(state).input
+
+export const questionHeadingOf = ({ questionIndex, questions }: QuizState): Line =>
+  line(`Question ${questionIndex + 1} of ${questions.length}`, 'title')
 
 const answerQuestion = (state: QuestionsState, { progress }: ScreenContext, key: string): QuestionsTransition => {
   const { quiz, events } = onCurrentQuestionKey(askedQuizOf(state), key, state.lesson.id, progress)
@@ -113,13 +116,9 @@ export const questionsKind: TaskKind<QuestionsTask> = {
       ? withTaskChanges(state, { quiz: withGradedAnswer(quiz) })
       : state
   },
-  lines: ({ task }, { columns }) => (task.results.length > 0 ? quizScoreLines(task.results, columns) : []),
+  words: ({ task }) => task.results.length > 0 && quizScore(task.results),
   wholePane: ({ task: { quiz } }, layout, theme) =>
-    quiz &&
-    joinWithBlankRows([
-      [line(`Question ${quiz.questionIndex + 1} of ${quiz.questions.length}`, 'title')],
-      questionLines(quiz, { ...layout, rows: layout.rows - 2 }, theme),
-    ]),
+    quiz && spaced([questionHeadingOf(quiz)], questionLines(quiz, { ...layout, rows: layout.rows - 2 }, theme)),
   feedback: ({ task: { quiz } }) => (quiz?.feedback ? (currentQuizQuestion(quiz).assumed ?? null) : null),
   options: ({ task: { quiz } }) => quiz && openOptionsOf(quiz),
 }

@@ -1,7 +1,7 @@
 import type { TaskOf } from '../../../../course/play/task.ts'
 import { hasMoves } from '../../../../engine/player/direction.ts'
 import { momentOf } from '../../../../engine/player/forecast.ts'
-import { currentForecastOf } from '../../../../engine/player/playback.ts'
+import { currentForecastOf, hasNothingLeftToTell } from '../../../../engine/player/playback.ts'
 import { isPlaying, showsResult } from '../../../../engine/player/playback-state.ts'
 import { whyMoveIsRefused } from '../../../../engine/player/refusals.ts'
 import { latestPageStop } from '../../../../engine/player/stops.ts'
@@ -21,13 +21,16 @@ const untriedMovesOf = ({ controls, run }: PageState): readonly string[] =>
 
 const hasTriedEveryMove = (state: PageState): boolean => untriedMovesOf(state).length === 0
 
+/** A task may be decided by time alone, so only a page without one can end before its run does. */
+const isOver = (state: PageState): boolean => isAtEndOfPage(state) || hasNothingLeftToTell(state.run)
+
 /** Without a goal, the moves are over after the author's last stop, or once each has been tried. */
 const hasPlayedMoves = (state: PageState): boolean => {
   const { run } = state
   const { session, direction } = run
   const forecast = currentForecastOf(run)
   if (session.ended || isAtConclusion(state)) return true
-  if (forecast === null || session.moves.length === 0 || !isAtEndOfPage(state) || stopAsksForMove(state)) return false
+  if (forecast === null || session.moves.length === 0 || !isOver(state) || stopAsksForMove(state)) return false
   const stop = latestPageStop(forecast, momentOf(session))
   return (stop >= 0 && stop === direction.stops.length - 1) || hasTriedEveryMove(state)
 }
@@ -61,6 +64,7 @@ export const readKind: TaskKind<ReadTask> = {
   moveToSee,
   playsRunFirst: true,
   enter: turnPageOnEnter,
+  judge: state => ({ state: { ...state, hasSeenEnd: state.hasSeenEnd || isOver(state) } }),
   keys: [
     // A still picture has a run behind it, which no key should move.
     {

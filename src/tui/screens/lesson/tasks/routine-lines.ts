@@ -11,9 +11,10 @@ import { sanitizeLine } from '../../../terminal/sanitize.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
+import { stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
 import { hasNumericOption } from '../../../widgets/prose/numbered-options.ts'
 import { textLine } from '../../../widgets/prose/prose-lines.ts'
-import { conditionMark, stepLines, type TaskRoom, unbroken } from '../checklist.ts'
+import { conditionMark, stepWords, unbroken } from '../checklist.ts'
 import { casesToWatchOf, type JudgedTask, type RoutineState, showsFoundDilemma } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
@@ -164,17 +165,16 @@ const checklistOf = (state: RoutineState, theme: Theme) => {
   }
 }
 
-export const routineHeadline = (state: RoutineState, columns: number, theme: Theme): readonly Line[] => {
+export const routineHeadline = (state: RoutineState, theme: Theme): Words => {
   const { mark, headline } = checklistOf(state, theme)
-  return wrapAfterPrefix(mark, line(headline, 'strong'), columns)
+  return wrapped(line(headline, 'strong'), mark)
 }
 
-export const routineGoalLines = (state: RoutineState, room: TaskRoom, theme: Theme): readonly Line[] => [
-  ...routineHeadline(state, room.columns, theme),
-  ...checklistOf(state, theme).steps.flatMap(({ mark, description }) =>
-    stepLines(mark, { description, progressTemplate: null, progressText: null }, room),
-  ),
-]
+export const routineGoalWords = (state: RoutineState, theme: Theme): Words =>
+  stacked(
+    routineHeadline(state, theme),
+    ...checklistOf(state, theme).steps.map(step => stepWords(step.mark, step, true)),
+  )
 
 export const routineChecklistLine = (state: RoutineState, theme: Theme): Line => {
   const { mark, headline, steps } = checklistOf(state, theme)

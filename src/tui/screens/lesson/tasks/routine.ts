@@ -18,7 +18,7 @@ import {
   describeSinceLastChoice,
   headingOfControls,
   numberedControls,
-  routineGoalLines,
+  routineGoalWords,
   routineHeadline,
   situationPanel,
 } from './routine-lines.ts'
@@ -243,15 +243,9 @@ export const routineKind: TaskKind<RoutineTask> = {
   hasOptionsOnStage: true,
   workAhead: ({ task }) => task.phase !== 'opening' && prepareNextTrials(task.trial),
   judge: state => ({ state: withVerdict(state) }),
-  lines: routineGoalLines,
+  words: routineGoalWords,
   wholePane: (state, layout, theme) =>
-    solvedPaneOf(
-      state,
-      columns => routineHeadline(state, columns, theme),
-      columns => routineGoalLines(state, { columns, isTight: true }, theme),
-      layout,
-      theme,
-    ),
+    solvedPaneOf(state, routineHeadline(state, theme), routineGoalWords(state, theme), layout),
   stage({ task }, usual) {
     const viewpoint = { machine: task.goal.machine, isOpen: task.phase !== 'judged' }
     if (task.phase !== 'choosing') return { ...usual, viewpoint }

@@ -6,12 +6,12 @@ import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
 import type { StageRun } from '../../../../engine/player/stage-run.ts'
 import type { Line } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
+import type { Words } from '../../../widgets/prose/forms.ts'
 import type { NumberedOptions } from '../../../widgets/prose/numbered-options.ts'
 import type { KeyTable } from '../../../widgets/screen/key-table.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
 import type { Layout } from '../../../widgets/screen/layout.ts'
 import type { ScreenTransition } from '../../../widgets/screen/transition.ts'
-import type { TaskRoom } from '../checklist.ts'
 import type { PageStage } from '../page-stage.ts'
 import type { PageState } from '../page-state.ts'
 import type { RunStatus } from '../run-status.ts'
@@ -52,7 +52,7 @@ export type EnterAction<Task extends ResolvedTask> = {
 export type Skippable = 'goal' | 'puzzle' | 'question' | 'questions' | 'incidents'
 
 /**
- * How a kind of task takes part in a page: its keys, its verdict and its lines. Where an optional method is missing or
+ * How a kind of task takes part in a page: its keys, its verdict and its words. Where an optional method is missing or
  * returns null, the page does what every page does. A feature that concerns only one kind, such as a workshop's vote,
  * gets that task from a function of `kinds.ts`.
  */
@@ -116,9 +116,9 @@ export interface TaskKind<Task extends ResolvedTask> {
   // What is shown.
 
   /** The task, below the page's text. */
-  lines?(state: PageState<Task>, room: TaskRoom, theme: Theme): readonly Line[]
+  words?(state: PageState<Task>, theme: Theme): Words
   /** Takes the place of the page's title, text and task. */
-  wholePane?(state: PageState<Task>, layout: Layout, theme: Theme): readonly Line[] | null
+  wholePane?(state: PageState<Task>, layout: Layout, theme: Theme): Words
   /** What the stage shows, if that is not the page's run. */
   stage?(state: PageState<Task>, usual: PageStage): PageStage
   controls?(state: PageState<Task>, theme: Theme): readonly NumberedControl[]
