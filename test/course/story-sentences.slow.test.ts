@@ -41,3 +41,14 @@ it("a prediction announces a request in the words of the story, with the client'
   const lines = storyLinesOfScheduledCommands(lab, parseScript('write(bob x)@1000', lab.names))
   expect(lines.map(({ text }) => text)).toContain('The bank asks Bob for $20')
 })
+
+it('a key promises only the loss of the next message, because it cannot know that one will come', () => {
+  const promises = courseLabs.flatMap(({ id, lab }) =>
+    lab.keys
+      .filter(({ commands }) => commands.some(({ do: { verb }, when }) => verb === 'message' && when.type === 'when'))
+      .map(({ storyTextOverride }) => `${id}: ${storyTextOverride}`)
+      .filter(text => text.includes('will be lost')),
+  )
+  expect(promises.length).toBeGreaterThan(5)
+  expect(promises.filter(text => !/\bnext\b/.test(text))).toEqual([])
+})

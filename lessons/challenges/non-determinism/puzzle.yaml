@@ -59,8 +59,7 @@ keys:
   b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }
   w: { do: 'cas(alice mugs {"from":5,"to":4})', label: Alice sells 1 }
   d:
-    # It also catches her first reply on its way, because the run stops there.
-    do: drop(reply to alice)@when(sent reply to alice or (alice open and ever (sent reply to alice) and measure operations of alice = 1 and not did drop))
+    do: drop(reply to alice)@when(in-flight reply to alice)
     label: lose her next reply
     tells: Alice's next reply will be lost
 

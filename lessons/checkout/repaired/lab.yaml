@@ -76,7 +76,7 @@ keys:
   l:
     do: drop(reply alice from payments)@when(sent reply alice from payments)
     label: lose an answer
-    tells: The answer about Alice will be lost
+    tells: The next answer about Alice will be lost
   z: { do: pause(payments 3000), label: freeze payments for 3 s, tells: Payments freezes for 3 s }
 knobs:
   seats:

@@ -122,7 +122,7 @@ keys:
   d:
     do: drop(request to trains)@when(sent request to trains)
     label: lose a request
-    tells: The first request will be lost
+    tells: The next request will be lost
 
 predictions:
   - id: average

@@ -30,7 +30,12 @@ story:
   answered read: "{client} {gets|get} a ticket"
   refused-at-live-node: ""
 keys:
-  d: { do: drop(request to server)@when(sent request to server), label: lose a request, tells: A request will be lost }
+  d:
+    {
+      do: drop(request to server)@when(sent request to server),
+      label: lose a request,
+      tells: The next request will be lost,
+    }
 knobs:
   who:
     values:

@@ -81,12 +81,11 @@ story:
 keys:
   w: { do: add(alice charged 30), label: Alice clicks Pay }
   r:
-    # The first request may already be on its way.
-    do: drop(request to bank)@when(sent request to bank or (measure messages of shop = 1 and not did drop and measure calls of bank = 0))
+    do: drop(request to bank)@when(in-flight request to bank)
     label: lose the shop's request
-    tells: The shop's request will be lost
+    tells: The shop's next request will be lost
   d:
-    do: drop(reply from bank)@when(sent reply from bank)
+    do: drop(reply from bank)@when(in-flight reply from bank)
     label: lose the bank's answer
     tells: The bank's next answer will be lost
   # For a case, in which the loss comes at once and needs no announcement.

@@ -39,7 +39,7 @@ const changesNothing = (action: SimAction, run: RunView): boolean => {
 }
 
 export const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
-  if (when.type === 'when' && command.verb === 'message' && command.do === 'drop') {
+  if (when.type === 'when' && (command.verb === 'set' || (command.verb === 'message' && command.do === 'drop'))) {
     // Two drops that wait for the same message lose only that one, unless the network duplicates it.
     const waiting = run.commandLog.filter(({ state }) => state === 'waiting').map(entry => entry.command.do)
     return waiting.includes(command) && !waiting.some(other => other.verb === 'message' && other.do === 'duplicate')

@@ -57,7 +57,7 @@ const namesInCondition = (condition: Condition): readonly ConditionName[] => {
   if (condition.type === 'is') return [{ kind: 'role', name: condition.is }]
   if (condition.type === 'notes') return [{ kind: 'note', name: condition.text }]
   if ('key' in condition && condition.key !== undefined) return [{ kind: 'key', name: condition.key }]
-  const label = condition.type === 'message' && 'like' in condition.selector ? condition.selector.like : undefined
+  const label = 'selector' in condition && 'like' in condition.selector ? condition.selector.like : undefined
   return label === undefined ? [] : [{ kind: 'message', name: label }]
 }
 

@@ -90,6 +90,10 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   sent: messageSyntax('sent', { 'sent reply from n1': 'n1 has just sent a reply' }),
   delivered: messageSyntax('delivered', { 'delivered request to n1': 'a request has just arrived at n1' }),
   lost: messageSyntax('lost', { 'lost reply to alice': 'a reply to Alice has just been lost' }),
+  'in-flight': {
+    examples: { 'in-flight reply to alice': 'a reply to Alice is on its way' },
+    scan: scanner => ({ type: 'in-flight', selector: scanMessageSelector(scanner) }),
+  },
   faulty: {
     examples: { faulty: 'something is cut, down, paused, slow or lying' },
     scan: () => ({ type: 'faulty', is: true }),

@@ -136,6 +136,8 @@ export const formatCondition = (c: Condition): string => {
       return `${formatNodeSet(c.nodes)} notes ${formatScriptValue(c.text)}`
     case 'reaches':
       return `${formatNodeSet(c.nodes)} reaches ${formatNodeSet(c.to)}`
+    case 'in-flight':
+      return `in-flight ${formatMessageSelector(c.selector)}`
     case 'message':
       return `${c.happened} ${formatMessageSelector(c.selector)}`
     case 'verdict':

@@ -61,6 +61,8 @@ export type Condition =
   | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
   /** A matching message has just been sent, delivered or lost. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
+  /** A matching message has been sent, and has neither arrived nor been lost. */
+  | { readonly type: 'in-flight'; readonly selector: MessageSelector }
   /** A node of the set has just added this note to the trace. */
   | { readonly type: 'notes'; readonly nodes: NodeSetExpression; readonly text: string }
   /** The consistency checker currently gives this answer for the run's history. */

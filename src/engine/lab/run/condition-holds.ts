@@ -30,6 +30,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   readonly settings: KnobSettings
   /** Keyed by a command's verb, such as `crash`. Unused verbs have no entry. */
   readonly lastExecutedUs: { readonly [verb: string]: number }
+  readonly messagesInFlight: readonly { readonly message: MessageRecord }[]
   hasMet(deadline: Deadline): boolean
   isCut(from: NodeId, to: NodeId): boolean
   isLying(node: NodeId): boolean
@@ -193,6 +194,8 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
       return reaches(c, context)
     case 'message':
       return countMatchingMessages(c, context) > 0
+    case 'in-flight':
+      return context.messagesInFlight.some(({ message }) => matchesMessage(c.selector, message, context))
     case 'verdict':
       return context.verdict(c.consistency).answer === c.answer
     case 'knob':

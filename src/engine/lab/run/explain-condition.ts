@@ -119,6 +119,7 @@ export const explainUnmetCondition = (c: Condition, run: RunView): string => {
     case 'notes':
     case 'reaches':
     case 'message':
+    case 'in-flight':
     case 'faulty':
     case 'ended':
       return `${formatCondition(c)} did not hold`

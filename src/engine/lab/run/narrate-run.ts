@@ -89,6 +89,7 @@ export const storyAfterCommand = (
   command: Command,
   commandId: string,
   event: TraceEvent | null,
+  reword = (text: string): string => text,
 ): Story => {
   if (event?.cause.type === 'invoke' || command.verb === 'operate' || command.verb === 'choose') return run.story
   const { lab } = run.constants
@@ -99,13 +100,14 @@ export const storyAfterCommand = (
   const scripted = [...lab.script, ...run.constants.commands].find(candidate => candidate.do === command)
   const isOrder = key !== undefined || (scripted === undefined && !isHealOfAllLinks(command))
   const order = key?.label ?? describeCommand(lab, command)
-  const text =
+  const sentence =
     scripted?.tells ??
     key?.storyTextOverride ??
     describeKnobChange(run.constants, run.settings, command) ??
     (isOrder
       ? formatSentence(!scripted && isImperative(order) ? `You ${order}` : order, {})
       : tellCommand(lab, command))
+  const text = sentence && reword(sentence)
   if (text === '') return run.story
   const name = event?.cause.type === 'act' ? nameOfFault(event.cause) : formatCommand(command)
   return withActionEntry(run.story, text, {

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { type ActionRefusal, refuse } from '../../sim/refusal.ts'
 import { applyAction } from '../../sim/simulator.ts'
-import { expandKeyPress } from '../definition/key-press.ts'
+import { expandKeyPress, labKeyBindingOf } from '../definition/key-press.ts'
 import {
   type Command,
   type CommandTiming,
@@ -67,11 +67,26 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   return lab.story['after heal'] ? undefined : command
 }
 
+/**
+ * A key that waits for a message to drop is told by a promise about the next one. If such a message is in flight, the
+ * promise would be read as being about that. It needs no promise if it is dropped at once, because its loss is told.
+ */
+const rewordingOf = (run: RunState, command: Command): ((text: string) => string) | undefined => {
+  const parts = labKeyBindingOf(run.constants.lab, command)?.commands ?? []
+  const [first] = parts
+  if (first?.do.verb !== 'message' || first.do.do !== 'drop' || first.when.type !== 'when') return undefined
+  const view = new RunView({ ...run, event: null })
+  if (parts.some(isImmediate) || !conditionHolds({ type: 'in-flight', selector: first.do.selector }, view))
+    return undefined
+  const strikesAtOnce = conditionHolds(first.when.condition, view)
+  return text => (strikesAtOnce ? '' : `${text}, but not the one on its way`)
+}
+
 /** If a key press scheduled the command, the press counts as done too, because it has now had an effect. */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
   const narrated = run.constants.collectsDisplayData ? commandToNarrate(run, done) : undefined
-  if (narrated !== undefined) run.story = storyAfterCommand(run, narrated, id, event)
+  if (narrated !== undefined) run.story = storyAfterCommand(run, narrated, id, event, rewordingOf(run, narrated))
   run.commandLog = run.commandLog.map(entry => {
     if (entry !== done && entry.id !== done.parentId) return entry
     const events = event === null ? entry.events : [...entry.events, event.index]

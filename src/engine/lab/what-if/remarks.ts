@@ -47,6 +47,8 @@ const describeAwaited = (condition: Condition, lab: Lab, view: RunView): string 
       return AWAITED_FATES[condition.is]?.replace('{who}', () => nameOf(condition.selector.clients))
     case 'message':
       return `a message that is never ${condition.happened}`
+    case 'in-flight':
+      return 'a message that is never sent'
     case 'see':
       return `the moment when ${FINDING_PHRASES[condition.finding]}`
     case 'has':

@@ -15,7 +15,7 @@ import type { OfferedFault } from './faults.ts'
 const holdsOnSending = (condition: Condition): boolean =>
   condition.type === 'any'
     ? condition.of.some(holdsOnSending)
-    : condition.type === 'message' && condition.happened === 'sent'
+    : condition.type === 'in-flight' || (condition.type === 'message' && condition.happened === 'sent')
 
 /** A key's fault, if one row can stand for the key. Requests and settings may follow the fault, but no second fault. */
 const faultOfKey = (lab: Lab, key: string): Command | undefined => {
