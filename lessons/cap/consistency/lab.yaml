@@ -248,6 +248,7 @@ goals:
     say: Act like a single copy
     why: While a write is unconfirmed, either gate can be wrong, so you asked Berlin. Otherwise, your copy was safe.
     you: n2
+    fog: { except: [delays] }
     knobs: { store: all-one }
     start: read(carol gate)@when(bob.read ok)+1
     knows:

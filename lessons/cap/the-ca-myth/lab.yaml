@@ -57,6 +57,7 @@ panels:
         - Bob, island
         - - { text: "✗ reads {bob.answer}", latest: see stale-read by bob, tint: bad }
           - { text: "✓ reads {bob.answer}", latest: bob.read ok, tint: ok }
+          - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
           - { text: ✗ an error, latest: bob.read fail, tint: bad }
           - { text: waits to read, when: bob.read open }
@@ -255,6 +256,7 @@ goals:
     say: Try to keep C and A
     why: You can answer, or you can avoid stale answers, but not both.
     you: n3
+    fog: { except: [cuts] }
     dilemma: true
     knobs: { alone: "on" }
     start: p@500 read(bob ferry)@800

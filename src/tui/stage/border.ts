@@ -1,3 +1,4 @@
+import type { TintedLabel } from '../../engine/lab/panels/label.ts'
 import type { Canvas } from '../terminal/canvas.ts'
 import type { Style } from '../terminal/theme.ts'
 import type { CellBox } from './map/free-space.ts'
@@ -18,3 +19,7 @@ export const drawBorder = (
   for (let row = 1; row < height - 1; row++)
     for (const side of [x, x + width - 1]) canvas.text(side, y + row, vertical, style)
 }
+
+/** The box of the machine that the learner operates stands out, also without colour. */
+export const drawBorderOfPart = (canvas: Canvas, box: CellBox, { tint }: TintedLabel): void =>
+  drawBorder(canvas, box, tint === 'you' ? 'highlight' : 'plain', tint === 'you' ? 'heavy' : 'light')

@@ -1,6 +1,6 @@
-import { spellOutStruck } from '../../engine/lab/panels/label.ts'
+import { spellOutMarks } from '../../engine/lab/panels/label.ts'
 import type { PanelPicture, Shape } from '../../engine/lab/panels/picture.ts'
-import { line, truncateLine } from '../terminal/line.ts'
+import { line, lineWidth, truncateLine } from '../terminal/line.ts'
 import { sanitizeLine } from '../terminal/sanitize.ts'
 import type { Panel } from './panel.ts'
 import { appPanel } from './shapes/app.ts'
@@ -61,6 +61,7 @@ const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (sha
 
 export const panelFromPicture = (picture: PanelPicture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
+  const mark = picture.isYours ? [...line('YOU', 'you'), ...line(' ')] : []
   const shapes = picture.shapes.map(shapePanel)
   return {
     rowsToUnfold: rowsToUnfoldStack(shapes),
@@ -69,14 +70,14 @@ export const panelFromPicture = (picture: PanelPicture): Panel => {
       return { min: min + 1, max: max + 1 }
     },
     draw: (width, height, theme) => [
-      truncateLine(drawPanelHeading(title, aside, width, theme), width, theme),
+      truncateLine([...mark, ...drawPanelHeading(title, aside, width - lineWidth(mark), theme)], width, theme),
       ...drawPanelStack(shapes, width, height - 1, theme),
     ],
     describe: theme => [
-      line(aside === '' ? title : `${title}, ${aside}`),
+      [...mark, ...line(aside === '' ? title : `${title}, ${aside}`)],
       ...shapes
         .flatMap(shape => shape.describe(theme))
-        .map(sentence => sentence.map(span => ({ ...span, text: spellOutStruck(span.text) }))),
+        .map(sentence => sentence.map(span => ({ ...span, text: spellOutMarks(span.text) }))),
     ],
   }
 }

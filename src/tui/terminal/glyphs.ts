@@ -57,6 +57,7 @@ const GLYPH_FORMS = {
   block: ['█', '#'],
   // The light shade would cover only a quarter of its cell, which is all but invisible on a dark background.
   shade: ['▒', '.'],
+  fog: ['░', '?'],
 } as const satisfies Readonly<Record<string, readonly [string, string]>>
 
 export type GlyphName = keyof typeof GLYPH_FORMS

@@ -17,6 +17,7 @@ import { sanitizeLine } from './sanitize.ts'
  * - `message`: a message between nodes
  * - `highlight`: a name on the stage that the page's text mentions (bold amber)
  * - `filled`: uses another tone's colour as the background, so `['ok', 'filled']` is a green chip
+ * - `you`, `fog`: the name of the machine that the learner operates (an amber chip), and what it cannot know
  * - `backed`: the last hue is the background and the one before it the ink, for a chart's cell in two colours
  * - a `CategoricalColour`: a colour that tells one value, term or version from another
  */
@@ -37,6 +38,8 @@ export type Tone =
   | 'filled'
   | 'backed'
   | 'struck'
+  | 'you'
+  | 'fog'
   | CategoricalColour
 
 export type Style = Tone | readonly Tone[]
@@ -50,6 +53,7 @@ const HUES: Readonly<Partial<Record<Tone, Hue>>> = {
   key: 'cyan',
   message: 'blue',
   highlight: 'amber',
+  you: 'amber',
   cyan: 'cyan',
   magenta: 'magenta',
   blue: 'blue',
@@ -59,6 +63,7 @@ const HUES: Readonly<Partial<Record<Tone, Hue>>> = {
 const ATTRIBUTE_CODES: Readonly<Partial<Record<Tone, readonly number[]>>> = {
   fresh: [1],
   dim: [2],
+  fog: [2],
   title: [1],
   selected: [7],
   strong: [1],
@@ -84,6 +89,8 @@ const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
   filled: [],
   backed: [],
   struck: [9],
+  you: [1, 7],
+  fog: [2],
   cyan: [],
   magenta: [],
   blue: [],
@@ -139,7 +146,7 @@ const codesOf = (tones: readonly Tone[], palette: Palette | null): readonly stri
       const colour = palette.text[each]
       return colour === undefined ? [] : index === hues.length - 1 ? asBackground(colour) : colour
     })
-  if (hue !== undefined && tones.includes('filled')) return palette.chips[hue]
+  if (hue !== undefined && (tones.includes('filled') || tones.includes('you'))) return palette.chips[hue]
   const attributes = withOneIntensity(tones.flatMap(tone => ATTRIBUTE_CODES[tone] ?? []))
   if (attributes.includes('2')) return attributes.map(code => (code === '2' ? palette.dim : code))
   if (hue === undefined) return attributes

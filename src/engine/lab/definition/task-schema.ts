@@ -165,6 +165,24 @@ const machine = {
   picture: text
     .exactOptional()
     .describe('With `you`: a panel to draw above the rows. It must look the same in cases whose rows do.'),
+  fog: z
+    .union(
+      [
+        z.boolean(),
+        z.strictObject({
+          except: z
+            .array(text)
+            .describe(
+              'What the page has told the learner: nodes, `cuts` for the cut links, and `delays` for the round trips.',
+            ),
+        }),
+      ],
+      { error: 'write true, or what the learner has been told: { except: [cuts] }' },
+    )
+    .exactOptional()
+    .describe(
+      "With `you`: while a case is open, draws the page's panels, or else `picture`, with fog over what the machine cannot know.",
+    ),
   start: z.string().exactOptional().describe('With `you`: the commands that all cases share.'),
   cases: z
     .array(z.strictObject({ say: text.describe('What is different in this case, in a few words.'), ...run }))

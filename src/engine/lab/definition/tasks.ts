@@ -100,6 +100,18 @@ export interface MachineCase {
   readonly run: ResolvedRunDefinition
 }
 
+/** What a picture may show while a case is open. All else lies in fog. */
+export interface Fog {
+  /** The learner's machine, and the nodes that the page has told them about. */
+  readonly nodes: readonly NodeId[]
+  /** The machine's own clients. */
+  readonly clients: readonly NodeId[]
+  readonly showsCuts: boolean
+  readonly showsDelays: boolean
+  /** The settings that tell the cases apart. */
+  readonly hiddenSettings: readonly { readonly knob: string; readonly value: string }[]
+}
+
 /** The machine that the learner operates in order to reach a goal. */
 export interface OperatedMachine {
   readonly node: NodeId
@@ -109,6 +121,7 @@ export interface OperatedMachine {
   readonly labels: ReadonlyMap<string, string | null>
   /** A lab's panel that is drawn above the rows. */
   readonly picture: string | null
+  readonly fog: Fog | null
   /** The learner begins in the first. */
   readonly cases: readonly MachineCase[]
   /** Whether no routine meets all the goal's steps, so that the learner is to find a routine for each. */

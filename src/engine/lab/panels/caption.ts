@@ -3,6 +3,7 @@ import type { DefinitionPath } from '../definition/lab-error.ts'
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
+import { fogOf } from './fog.ts'
 import type { TintedLabel } from './label.ts'
 import { BLANK } from './label.ts'
 import { compileLiveLabel } from './live-label.ts'
@@ -12,7 +13,8 @@ type Lines = (run: RunView, pageContext: PanelPageContext) => readonly TextShape
 
 /**
  * A line stays blank while it has no text to show, so that the panel keeps its height. A changed run gets only the
- * texts that are marked `anyRun`, because their author wrote the others for another story.
+ * texts that are marked `anyRun`, because their author wrote the others for another story. In fog, the narrator
+ * says nothing.
  */
 const compileLines = (
   definitions: readonly LiveLabelDefinition[],
@@ -26,6 +28,7 @@ const compileLines = (
     return choices.length > 0 ? compileLiveLabel(choices, lab, pathOf(index)) : []
   })
   return (run, pageContext) => {
+    if (fogOf(pageContext)) return []
     const lines = (run.lab.departures ? inAnyRun : onPage).map(label => [label(run, pageContext) ?? blank])
     return lines.length > 0 ? [{ kind: 'text', lines }] : []
   }

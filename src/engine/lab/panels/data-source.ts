@@ -30,6 +30,8 @@ export interface PanelDataSource<State = unknown> {
   readonly fitsOneStory?: boolean
   /** The machines that the picture shows as dead, frozen or cut off. A what-if names the others in a line below. */
   readonly machines?: readonly NodeId[]
+  /** Whether it can be drawn in fog, as this machine sees the run. Otherwise it is left out while there is fog. */
+  supportsFog?(machine: NodeId): boolean
   /**
    * A panel must remember here whatever it needs of the past, because `run.trace` holds only the latest events. The
    * state must be immutable and bounded, because a session keeps many earlier states in order to rewind the run.

@@ -5,7 +5,7 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import { holdsForLatestRequests, isLatest, requestsOfPeopleIn } from './latest-condition.ts'
 
-const atomsOf = (condition: Condition): readonly Condition[] =>
+export const atomsOf = (condition: Condition): readonly Condition[] =>
   'of' in condition ? [condition.of].flat().flatMap(atomsOf) : [condition]
 
 /** Whether a condition looks at what has happened, and not merely at the switches that choose a scene. */

@@ -2,9 +2,11 @@ import type { CategoricalColour } from '../definition/panels/vocabulary.ts'
 
 /**
  * The colour of a label. `ok` and `bad` mark something as right or wrong, and `strong` emphasises it. `highlight` marks
- * the decisive spot, or something that the lesson's text mentions.
+ * the decisive spot, or something that the lesson's text mentions. `you` is for the name of the machine that the
+ * learner operates, and `fog` for what that machine cannot know.
  */
-export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight' | 'struck'
+export type Tint =
+  CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight' | 'struck' | 'you' | 'fog'
 
 export interface TintedLabel {
   readonly text: string
@@ -19,8 +21,12 @@ export const BLANK: TintedLabel = { text: '' }
  */
 export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
 
-/** Replaces the bars of each `struckLabel` with words, for a screen reader. */
-export const spellOutStruck = (sentence: string): string => sentence.replace(/\u2015(.*?)\u2015/g, '$1 (struck out)')
+/** A renderer may widen it to fill its place. */
+export const FOG: TintedLabel = { text: '░░░░░', tint: 'fog' }
+
+/** Replaces the bars of each `struckLabel`, and fog, with words for a screen reader. */
+export const spellOutMarks = (sentence: string): string =>
+  sentence.replace(/\u2015(.*?)\u2015/g, '$1 (struck out)').replace(/\u2591+(,? \u2591+)*/g, 'unknown to you')
 
 /** A lab file says `old` for `dim`, and `lit` for `highlight`. */
 export const tintFromLabFile = (

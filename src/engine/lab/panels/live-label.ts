@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kernel/ids.ts'
+import { type NodeId, nodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { hasFailed, isRead, OPERATION_KINDS, type Operation } from '../../kernel/operation.ts'
@@ -14,6 +14,7 @@ import type { LiveLabelDefinition } from '../definition/panels/live-label-schema
 import { QUANTITY_UNITS } from '../definition/panels/vocabulary.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
 import { parseConditionAtPath } from '../definition/resolve-tasks.ts'
+import type { Fog } from '../definition/tasks.ts'
 import { parseMeasureExpression, splitPlaceholders } from '../language/measure-expression.ts'
 import { replaceWildcardWithNode } from '../language/wildcard.ts'
 import { nodeFieldLabel } from '../naming/node-field.ts'
@@ -23,8 +24,9 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { holdsInWhatIf, readsRun, statesValue } from './doubt.ts'
+import { asksReferee, fogOf, holdsInFog, isInSight, isMeasureKnown } from './fog.ts'
 import { formatQuantity } from './format-quantity.ts'
-import { struckLabel, type TintedLabel, tintFromLabFile } from './label.ts'
+import { FOG, struckLabel, type TintedLabel, tintFromLabFile } from './label.ts'
 import { holdsForLatestRequests, measureOfLatestRequests } from './latest-condition.ts'
 import { nodeNamed } from './trouble.ts'
 
@@ -33,7 +35,10 @@ export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => TintedL
 
 type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
 /** With `ofLatest`, a figure about a person's wait is that of their latest request. */
-type Placeholder = (run: RunView, ofLatest?: boolean) => string | undefined
+type Placeholder = ((run: RunView, ofLatest?: boolean) => string | undefined) & {
+  /** Whether its value can be seen through the fog (default: it can). */
+  readonly isKnown?: (fog: Fog, run: RunView) => boolean
+}
 
 interface LabelSubject {
   /** The default for the label's own `anyRun`. */
@@ -48,8 +53,14 @@ interface CompiledAlternative {
   readonly standsAlone: boolean
   /** True if the alternatives after it may be meant for other settings, and so cannot stand in for it. */
   readonly choosesScene: boolean
-  label(run: RunView, pageContext: PanelPageContext): TintedLabel | 'doubtful' | undefined
+  /** True if it is only a node's name. */
+  readonly isName: boolean
+  /** In fog, it is `hidden` if the machine cannot tell whether it applies, and `unjudged` if only a referee can. */
+  label(run: RunView, pageContext: PanelPageContext): TintedLabel | 'doubtful' | 'hidden' | 'unjudged' | undefined
 }
+
+const aboutNode = (node: NodeId, placeholder: Placeholder): Placeholder =>
+  Object.assign(placeholder, { isKnown: (fog: Fog) => isInSight(fog, node) })
 
 /**
  * A plain write has no result, so it does not replace that of a read. A person's result is gone once a newer request
@@ -66,26 +77,27 @@ const lastResult = ({ history, lab }: RunView, client: NodeId): string | undefin
 
 const nodePlaceholder = (name: string, field: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const node = requireNode(name, lab.nodes, path)
-  return run => {
+  return aboutNode(node, run => {
     if (run.world.nodes[node] === undefined) return undefined
     return nodeFieldLabel(run.lab, run.view(node), field, field === 'answer' ? lastResult(run, node) : undefined)
-  }
+  })
 }
 
 const itemCountPlaceholder = (name: string, key: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const node = requireNode(name, lab.nodes, path)
-  return run => {
+  return aboutNode(node, run => {
     if (run.status(node) === 'down') return undefined
     return formatQuantity([lookup(run.view(node).values, key)?.value ?? []].flat().length, 'count')
-  }
+  })
 }
 
 const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const knob = lab.knobs.find(candidate => candidate.name === name)
   if (knob === undefined)
     throw new LabError(path, `there is no knob "${name}"; ${formatSuggestion(name, Object.keys(lab.names.knobs))}`)
-  return ({ lab: { departures }, settings }) =>
+  const setting: Placeholder = ({ lab: { departures }, settings }) =>
     departures?.knobs.includes(name) ? undefined : knob.values.find(value => value.name === settings[name])?.label
+  return Object.assign(setting, { isKnown: (fog: Fog) => !fog.hiddenSettings.some(hidden => hidden.knob === name) })
 }
 
 const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
@@ -94,10 +106,11 @@ const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Place
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
   if (unit === undefined)
     throw new LabError(path, `there is no unit "${name}"; ${formatSuggestion(name, QUANTITY_UNITS)}`)
-  return (run, ofLatest) => {
+  const figure: Placeholder = (run, ofLatest) => {
     const value = ofLatest ? measureOfLatestRequests(expression, run) : run.measure(expression)
     return value === null ? undefined : formatQuantity(value, unit)
   }
+  return Object.assign(figure, { isKnown: (fog: Fog, run: RunView) => isMeasureKnown(expression, fog, run) })
 }
 
 /** Those of each protocol that the node can run, by the protocol's name. */
@@ -129,22 +142,22 @@ const optionPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeh
   const [, name, option = '', withoutUnit] = /^([^\s.]+)\.(\w+)(\|count)?$/.exec(text) ?? []
   if (name === undefined) throw new LabError(path, `"${text}" names no option; write it like {option shop.timeoutMs}.`)
   const read = compileOption(name, option, lab, path)
-  return run => {
+  return aboutNode(nodeId(name), run => {
     const { value, zero, unit = option.endsWith('Ms') ? 'ms' : 'count' } = read(run)
     if (value === null) return undefined
     const ends = [...new Set([value].flat())]
     if (!ends.every(end => typeof end === 'number')) return withNodeLabels(run.lab, formatStoredValue(value))
     return value === 0 && zero ? zero : ends.map(end => formatInUnit(end, withoutUnit ? 'count' : unit)).join(' to ')
-  }
+  })
 }
 
 const capacityPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const options = ['workers', 'processingMs', 'processingMaxMs'].map(option => compileOption(name, option, lab, path))
-  return run => {
+  return aboutNode(nodeId(name), run => {
     const [workers = 0, minMs = 0, maxMs = 0] = options.map(read => Number(read(run).value))
     const meanMs = (minMs + Math.max(minMs, maxMs)) / 2
     return workers > 0 && meanMs > 0 ? formatQuantity((1000 * workers) / meanMs, 'count') : undefined
-  }
+  })
 }
 
 const tookPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
@@ -152,15 +165,15 @@ const tookPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placehol
   if (!OPERATION_KINDS.some(known => known === kind))
     throw new LabError(path, `"${text}" names no request; write it like {took bob.read}.`)
   const client = requireNode(name, lab.nodes, path)
-  return ({ history }) => {
+  return aboutNode(client, ({ history }) => {
     const op = history.findLast(one => one.client === client && one.kind === kind)
     return op?.outcome === 'ok' ? formatQuantity((op.returnedUs! - op.invokedUs) / 1000, 'ms') : undefined
-  }
+  })
 }
 
 const ratePlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const node = requireNode(name, lab.nodes, path)
-  return run => {
+  return aboutNode(node, run => {
     const fromUs = run.nowUs - msToUs(1000)
     if (!run.lab.isOpenEnded || fromUs < 0) return undefined
     const arrivals = run.recorded.view.trace.filter(
@@ -168,10 +181,11 @@ const ratePlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
         atUs > fromUs && cause.type === 'deliver' && cause.node === node && cause.message.info.purpose === 'request',
     )
     return formatQuantity(arrivals.length, 'count')
-  }
+  })
 }
 
 export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  if (text === 'fog') return () => FOG.text
   const [, request] = /^took\s+(.+)$/.exec(text) ?? []
   if (request !== undefined) return tookPlaceholder(request, lab, path)
   const [, option] = /^option\s+(.+)$/.exec(text) ?? []
@@ -217,15 +231,27 @@ const compileAlternative = (
   // An empty text hides a label, or asks whether a row is shown.
   const claimsNothing = text === '' || nodeNamed(lab, text) !== undefined
   const isComputed = conditions.some(statesValue)
-  const label: CompiledAlternative['label'] = (run, { colourOf }) => {
+  const label: CompiledAlternative['label'] = (run, pageContext) => {
+    const { colourOf } = pageContext
     const departures = claimsNothing || anyRun ? undefined : run.lab.departures
     const holdsOnPage = isAboutPerson && !claimsNothing ? holdsForLatestRequests : conditionHolds
+    const fog = fogOf(pageContext)
+    if (fog) {
+      const answers = [
+        condition === null || holdsInFog(condition, fog, run, holdsOnPage),
+        latestCondition === null || holdsInFog(latestCondition, fog, run, holdsForLatestRequests),
+      ]
+      if (answers.includes(false)) return undefined
+      if (answers.includes(undefined)) return conditions.some(asksReferee) ? 'unjudged' : 'hidden'
+      if (parts.some(part => part.isKnown?.(fog, run) === false)) return 'hidden'
+    }
     const holds = condition === null || (departures ? holdsInWhatIf : holdsOnPage)(condition, run)
     if (!holds || (latestCondition !== null && !holdsForLatestRequests(latestCondition, run))) return undefined
     const texts = parts.map(part => part(run, isAboutPerson && !anyRun)).filter(text => text !== undefined)
     if (texts.length < parts.length) return undefined
     if (holds === 'doubtful' || (!isComputed && hasOutdatedFigure(text, departures))) return 'doubtful'
     const fullText = texts.join('')
+    if (fullText === FOG.text) return FOG
     if (tint === 'struck') return struckLabel(fullText)
     return {
       text: fullText,
@@ -234,6 +260,7 @@ const compileAlternative = (
   }
   return {
     label,
+    isName: text !== '' && claimsNothing,
     standsAlone: anyRun || parts.length > 1 || conditions.some(readsRun),
     choosesScene: conditions.some(mentionsKnob),
   }
@@ -252,14 +279,18 @@ export const compileLabel = (
     ? definition.map((alternative, index) => compileAlternative(alternative, lab, [...path, index], subject))
     : [compileAlternative(definition, lab, path, subject)]
   return (run, pageContext) => {
-    let isInDoubt = false
+    const skipped: ('doubtful' | 'hidden' | 'unjudged')[] = []
     for (const alternative of alternatives) {
-      const label = isInDoubt && !alternative.standsAlone ? undefined : alternative.label(run, pageContext)
+      const isUnfounded = skipped.includes('doubtful') || (skipped.includes('hidden') && !alternative.isName)
+      const label = isUnfounded && !alternative.standsAlone ? undefined : alternative.label(run, pageContext)
       if (label === 'doubtful' && alternative.choosesScene) return undefined
-      if (label === 'doubtful') isInDoubt = true
-      else if (label !== undefined) return label
+      // A text that says "right" or "wrong" after the referee has been asked passes on that judgement.
+      const isJudgement = (tint: TintedLabel['tint']) =>
+        skipped.includes('unjudged') && (tint === 'ok' || tint === 'bad')
+      if (typeof label === 'string') skipped.push(label)
+      else if (label !== undefined && !isJudgement(label.tint)) return label
     }
-    return undefined
+    return skipped.includes('hidden') ? FOG : undefined
   }
 }
 
@@ -276,6 +307,7 @@ export const compileLabel = (
  * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it. `|count` omits its unit.
  * - `{rate n1}`: how many requests reached n1 in the last second. It has a value only in an experiment.
  * - `{capacity n1}`: how many requests a second n1's workers can handle.
+ * - `{fog}`: what the machine that the learner operates cannot know.
  * - `{latency of bob max|ms}`: a measure of the run, with an optional unit after the `|`.
  *
  * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardNode` replaces that `*`.

@@ -52,5 +52,7 @@ export interface PanelPicture {
   readonly title: string
   /** A text to the right of the title, such as `TTL 3 s`. */
   readonly aside?: string | undefined
+  /** Whether the title stands for the machine that the learner operates. */
+  readonly isYours?: boolean
   readonly shapes: readonly Shape[]
 }

@@ -9,10 +9,21 @@ import type { GoalDefinition } from '../definition/task-schema.ts'
 import type { Goal, MachineCase, ResolvedRunDefinition } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { formatScript, parseScript } from '../language/script-text.ts'
+import { resolveFog } from './resolve-fog.ts'
 
-type Context = RunDefinitionContext & Pick<Lab, 'openAtMs'>
+type Context = RunDefinitionContext & Pick<Lab, 'openAtMs' | 'nodes' | 'knobs'>
 
-const FIELDS_OF_MACHINE = ['knows', 'choices', 'picture', 'start', 'cases', 'passed', 'endsOn', 'dilemma'] as const
+const FIELDS_OF_MACHINE = [
+  'knows',
+  'choices',
+  'picture',
+  'fog',
+  'start',
+  'cases',
+  'passed',
+  'endsOn',
+  'dilemma',
+] as const
 const REQUIRED_FIELDS = ['knows', 'choices', 'steps'] as const
 const FIELDS_OF_OTHER_GOALS = ['faults', 'anyRun', 'needs', 'tradeoff', 'remarks'] as const
 
@@ -95,6 +106,7 @@ const withOperatedMachine = (goal: Goal, definition: GoalDefinition, context: Co
       knows: Object.entries(knows).map(([heading, templates]) => ({ heading, templates: [templates].flat() })),
       labels,
       picture,
+      fog: resolveFog(definition, nodeId(you), cases, context, path),
       cases,
       isDilemma: dilemma !== false,
       discovery: typeof dilemma === 'string' ? dilemma : null,

@@ -5,6 +5,7 @@ import { isOutdatedTitle } from '../definition/departures.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
 import type { PanelPageContext } from '../panels/data-source.ts'
+import { fogOf } from '../panels/fog.ts'
 import type { PanelPicture } from '../panels/picture.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
 import type { AnalysisOptions, RunInputs, RunState } from '../run/run-state.ts'
@@ -87,9 +88,12 @@ export class LabSession extends RunView {
   /** Undefined if the lab has no such panel. */
   picture(panel: string, pageContext: PanelPageContext): PanelPicture | undefined {
     const lastTryState = pageContext.lastTry?.panelStates.get(panel)
-    const picture = panelDataSourcesOf(this.lab)
-      .get(panel)
-      ?.picture(this, pageContext, this.panelStates.get(panel), lastTryState)
+    const source = panelDataSourcesOf(this.lab).get(panel)
+    const hasFog = fogOf(pageContext) !== null
+    if (hasFog && !source?.supportsFog?.(pageContext.viewpoint!.machine.node)) return undefined
+    const picture = source?.picture(this, pageContext, this.panelStates.get(panel), lastTryState)
+    // The aside is the narrator's.
+    if (picture && hasFog) return { ...picture, aside: undefined }
     return picture && isOutdatedTitle(picture.title, this.lab.departures)
       ? { ...picture, title: 'the changed run' }
       : picture

@@ -5,13 +5,14 @@ import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import type { Panel } from '../panel.ts'
 import { drawPanelHeading } from '../story-rows.ts'
-import { chipOfLabel, textSpanOfLabel } from './label.ts'
+import { chipOfLabel, textSpanOfLabel, widenFog } from './label.ts'
 
 const GAP: TextSpan = { text: ' ' }
 
 const spanOf = (chip: Chip, theme: Theme): TextSpan => (chip.isBare ? textSpanOfLabel(chip) : chipOfLabel(chip, theme))
 
 const drawList = ({ chips, keeps, note }: ChipRow, width: number, theme: Theme): Line => {
+  if (chips[0]?.tint === 'fog') return [textSpanOfLabel(widenFog(chips[0], width))]
   const withCount = (count: number): Line => {
     const rest = count < chips.length ? line(`+${chips.length - count}`, 'dim') : []
     const kept = keeps === 'last' ? chips.slice(chips.length - count) : chips.slice(0, count)

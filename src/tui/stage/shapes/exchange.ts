@@ -1,14 +1,14 @@
 import { formatPercent } from '../../../engine/kernel/format-number.ts'
-import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import { FOG, type TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { ExchangeMessage, ExchangeRow, ExchangeShape } from '../../../engine/lab/panels/shapes/exchange.ts'
 import { Canvas } from '../../terminal/canvas.ts'
 import { plainText, takeColumns, truncateLine } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
-import { drawBorder } from '../border.ts'
+import { drawBorderOfPart } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { textSpanOfLabel, widenFog } from './label.ts'
 
 const LEFT_WIDTH = 15
 const RIGHT_WIDTH = 16
@@ -31,7 +31,8 @@ const withoutMiddle = (text: string, columns: number, theme: Theme): string => {
 
 const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left'], theme: Theme): void => {
   const bottom = canvas.height - 1
-  drawBorder(canvas, { x, y: 0, width, height: canvas.height })
+  drawBorderOfPart(canvas, { x, y: 0, width, height: canvas.height }, box.name)
+  if (box.isInFog) for (let y = 1; y < bottom; y++) drawLabel(canvas, x + 1, y, widenFog(FOG, width), width - 2)
   drawLabel(canvas, x + 1, 0, { ...box.name, tint: box.name.tint ?? 'strong' }, width - 4, ' ')
   const padding = stringWidth(box.state?.text ?? '') > width - 4 ? '' : ' '
   if (!box.state) return
@@ -44,16 +45,17 @@ const drawMessage = (canvas: Canvas, y: number, message: ExchangeMessage, { glyp
   const gap = Math.max(1, canvas.width - LEFT_WIDTH - RIGHT_WIDTH)
   const text = takeColumns(` ${sanitizeLine(message.text)} `, gap - 2)
   const shortest = stringWidth(text) + 1
-  const share = fate === 'arrived' ? 1 : fate === 'lost' ? 0.45 : 0.1 + fate * 0.8
+  const share = fate === 'arrived' ? 1 : fate === 'lost' || fate === 'unknown' ? 0.45 : 0.1 + fate * 0.8
   const length = shortest + Math.floor((gap - shortest) * share)
   const tail = (isContinued ? glyph.dot : glyph.horizontal).repeat(
     Math.max(0, length - shortest - (fate === 'arrived' ? 1 : 0)),
   )
   const neck = glyph.horizontal.repeat(length - shortest - tail.length)
-  const style = fate === 'lost' ? 'bad' : fate === 'arrived' ? 'plain' : ['message' as const, 'strong' as const]
+  const style = fate === 'lost' ? 'bad' : typeof fate === 'string' ? 'plain' : ['message' as const, 'strong' as const]
   const tip = fate === 'lost' ? glyph.lost : direction === 'right' ? glyph.arrowRight : glyph.arrowLeft
   const free = gap - length
   const note = fate === 'lost' && free >= ' lost'.length ? 'lost' : ''
+  if (fate === 'unknown') canvas.text(LEFT_WIDTH, y, glyph.fog.repeat(gap), 'fog')
   if (direction === 'right') {
     if (!isContinued) canvas.text(LEFT_WIDTH - 1, y, glyph.teeLeft)
     canvas.text(LEFT_WIDTH, y, `${tail}${text}${neck}${tip}${note && ` ${note}`}`, style)
@@ -74,9 +76,11 @@ const drawRow = (canvas: Canvas, y: number, { left, message, right }: ExchangeRo
   if (message) drawMessage(canvas, y, message, theme)
 }
 
+const FATES = { arrived: 'arrives', lost: 'is lost', unknown: `is sent, and its fate is ${FOG.text}` }
+
 const describeRow = ({ left, message, right }: ExchangeRow, shape: ExchangeShape): string => {
   const seen = typeof left === 'number' ? `waits, ${formatPercent(left)} of its timeout` : left?.text
-  const fate = typeof message?.fate === 'number' ? 'is on its way' : message?.fate === 'lost' ? 'is lost' : 'arrives'
+  const fate = typeof message?.fate === 'number' ? 'is on its way' : FATES[message?.fate ?? 'arrived']
   const parts = [
     seen && `${shape.left.name.text}: ${seen}.`,
     message && `"${message.text}" ${fate}.`,
@@ -114,6 +118,8 @@ export const exchangePanel = (shape: ExchangeShape): Panel => ({
     [
       shape.above?.text,
       ...shape.attempts.flat().map(row => describeRow(row, shape)),
-      ...[shape.left, shape.right].map(({ name, state }) => state && `${name.text}: ${state.text}.`),
+      ...[shape.left, shape.right].map(
+        ({ name, isInFog, state = isInFog ? FOG : undefined }) => state && `${name.text}: ${state.text}.`,
+      ),
     ].flatMap(text => (text ? [[textSpanOfLabel({ text })]] : [])),
 })

@@ -1,5 +1,6 @@
 import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
 import { type Canvas, drawLine } from '../../terminal/canvas.ts'
+import { UNICODE_GLYPHS } from '../../terminal/glyphs.ts'
 import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import type { Theme } from '../../terminal/theme.ts'
@@ -11,6 +12,10 @@ export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedLabel): TextSpan
   text: sanitizeLine(text),
   style: tint,
 })
+
+/** Fog fills the `width` that it is given. */
+export const widenFog = (label: TintedLabel, width: number): TintedLabel =>
+  label.tint === 'fog' ? { ...label, text: UNICODE_GLYPHS.fog.repeat(Math.max(0, width)) } : label
 
 export const drawCentred = (canvas: Canvas, x: number, y: number, width: number, line: Line, theme: Theme): void => {
   const fitted = truncateLine(line, width, theme)

@@ -40,6 +40,7 @@ export class PlotCanvas extends Canvas {
 
 /** A row whose bars overlap in time is split into subrows, if there is room. Only the first has the label and marks. */
 export interface BarSubrow {
+  readonly isInFog?: boolean | undefined
   readonly label: TintedLabel
   readonly placedBars: readonly PlacedSpanBar[]
   readonly marks: readonly PointMark[]

@@ -1,6 +1,7 @@
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { formatAxisDurationUs } from '../../../engine/kernel/time.ts'
 import { formatQuantity } from '../../../engine/lab/panels/format-quantity.ts'
+import { FOG } from '../../../engine/lab/panels/label.ts'
 import {
   formatAxisHours,
   niceAxisStep,
@@ -41,7 +42,11 @@ const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (sh
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
 const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
 
-const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly BarSubrow[] => {
+const subrowsOf = (
+  { label, bars, marks = [], isInFog }: SpanRow,
+  scale: SpansScale,
+  max: number,
+): readonly BarSubrow[] => {
   const subrows: PlacedSpanBar[][] = [[]]
   for (const placed of bars.flatMap(bar => scale.placedBars.get(bar) ?? [])) {
     const free = subrows.find(subrow => subrow.length === 0 || endUsForSorting(subrow.at(-1)!.bar) < placed.bar.fromUs)
@@ -49,7 +54,7 @@ const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max:
     else (free ?? subrows.at(-1)!).push(placed)
   }
   return subrows.map((placedBars, index) =>
-    index === 0 ? { label, placedBars, marks } : { label: { text: '' }, placedBars, marks: [] },
+    index === 0 ? { label, placedBars, marks, isInFog } : { label: { text: '' }, placedBars, marks: [] },
   )
 }
 
@@ -241,6 +246,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   for (const [index, subrow] of subrows.entries()) {
     const top = headerRows(shape) + index * subrowHeight
     labels[top] = [textSpanOfLabel(subrow.label)]
+    if (subrow.isInFog) plot.put(0, top, theme.glyph.fog.repeat(plotWidth), 'fog')
     drawBarSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight
@@ -300,6 +306,7 @@ const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: Spa
         ? `In order, after ${skipped} earlier:`
         : 'In order:',
     ...events.slice(-MAX_DESCRIBED_EVENTS).map(({ who, parts }) => `${who}: ${parts.filter(Boolean).join(', ')}.`),
+    ...rows.filter(row => row.isInFog).map(({ label }) => `${label.text.trim() || 'Another row'}: ${FOG.text}.`),
     ...(effects.length > 1 ? [`They can take effect in this order: ${effects.join('; ')}.`] : []),
     ...verticalLines
       .filter(({ text, atUs }) => text !== '' && Number.isFinite(atUs))

@@ -30,6 +30,11 @@ export const replicasPanelSchema = z.strictObject({
     .record(z.string(), z.string())
     .describe('By replica: the client to whom its wires lead in a run `without` it.')
     .optional(),
+  heard: liveLabelSchema
+    .describe(
+      "In a box that lies in fog: what the learner's machine has heard from that replica, such as `{n1.peer-*}`.",
+    )
+    .optional(),
   roundTrips: z
     .boolean()
     .describe(

@@ -3,8 +3,8 @@ import type { TintedLabel } from '../label.ts'
 export interface ExchangeMessage {
   readonly text: string
   readonly direction: 'right' | 'left'
-  /** How far it has come, from 0 to 1. */
-  readonly fate: number | 'arrived' | 'lost'
+  /** How far it has come, from 0 to 1. It is `unknown` if it has gone into the fog. */
+  readonly fate: number | 'arrived' | 'lost' | 'unknown'
   /** Whether the message left in an earlier row. */
   readonly isContinued?: boolean
 }
@@ -21,6 +21,7 @@ export interface ExchangeRow {
 interface ExchangeBox {
   readonly name: TintedLabel
   readonly state: TintedLabel | undefined
+  readonly isInFog?: boolean
 }
 
 /** Two boxes and the messages between them, oldest first. Each box says what it did or saw in each row. */

@@ -32,6 +32,8 @@ export interface ReplicaWire {
   readonly left: number
   readonly right: number
   readonly isCut: boolean
+  /** If so, a message that has not arrived may never do so. */
+  readonly isInFog?: boolean
   readonly roundTrip: string | undefined
   readonly messages: readonly WireMessage[]
 }

@@ -35,6 +35,8 @@ export interface SpanRow {
   /** Sorted by start time. Bars that overlap are drawn one below the other. */
   readonly bars: readonly SpanBar[]
   readonly marks?: readonly PointMark[] | undefined
+  /** If so, it has no bars or marks. */
+  readonly isInFog?: boolean | undefined
 }
 
 /** A vertical line through all rows, such as a deadline. `atUs` is `Infinity` until the time is known. */

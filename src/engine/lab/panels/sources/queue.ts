@@ -2,7 +2,7 @@ import type { QueuedMessageDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { textOf } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import { isRead } from '../../../kernel/operation.ts'
+import { isRead, type Operation } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatAxisDurationUs, formatSeconds, msToUs } from '../../../kernel/time.ts'
 import { QUEUE_FULL_REASON } from '../../../kernel/trace-texts.ts'
@@ -11,8 +11,9 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
-import type { PanelDataSourceFactory } from '../data-source.ts'
-import { struckLabel, type Tint, type TintedLabel } from '../label.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { fogOf, isInFog, isYou, nameOfPart } from '../fog.ts'
+import { FOG, struckLabel, type Tint, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { Shape } from '../picture.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
@@ -30,6 +31,8 @@ interface Lane {
 interface QueueScene {
   readonly definition: Definition
   readonly run: RunView
+  readonly page: PanelPageContext
+  /** In fog, only those that the learner's machine knows of. */
   readonly steps: readonly QueueStep[]
   readonly broker: NodeId
   /** Undefined if the panel has no workers. */
@@ -90,6 +93,21 @@ const chipRow = (text: string, chips: readonly Chip[], keeps: ChipRow['keeps'], 
   note: note ?? (chips.length === 0 ? { text: 'none', tint: 'dim' } : undefined),
 })
 
+/** The row of `node`, unless that lies in fog. */
+const rowAt = ({ page }: QueueScene, node: NodeId | undefined, row: ChipRow): ChipRow =>
+  node !== undefined && isInFog(page, node) ? { label: { ...row.label, tint: 'dim' }, chips: [FOG] } : row
+
+/** A worker's crash wipes its steps. Once it has taken a message again, nothing tells it that there was a crash. */
+const stepsInSight = (steps: readonly QueueStep[], page: PanelPageContext): readonly QueueStep[] => {
+  if (fogOf(page) === null) return steps
+  const seen = steps.filter(({ node }) => !isInFog(page, node))
+  const crash = seen.findLastIndex(({ kind, node }) => kind === 'crash' && isYou(page, node))
+  const isBack = seen.slice(crash + 1).some(({ node }) => isYou(page, node))
+  return seen
+    .filter(({ node }, index) => !isYou(page, node) || index > crash || (index === crash && !isBack))
+    .map(step => ({ ...step, isRedelivery: false }))
+}
+
 const queueShape = (scene: QueueScene): Shape => {
   const { definition, run, steps, broker, store, appliedLabel, deadLabel, labelWidth, labelOf } = scene
   const isDown = run.status(broker) === 'down'
@@ -111,14 +129,18 @@ const queueShape = (scene: QueueScene): Shape => {
     .filter(({ kind, node }) => kind === 'acked' && node === broker)
     .map(({ op }): Chip => ({ ...struckLabel(labelOf(op, 'dim').text), tint: 'dim', isBare: true }))
   const rows = [
-    chipRow('waiting', chipsOf(waiting, 'plain', 0), 'first', trouble),
-    chipRow('taken', chipsOf(unacked, 'cyan', 1), 'first', store && countdown),
+    rowAt(scene, broker, chipRow('waiting', chipsOf(waiting, 'plain', 0), 'first', trouble)),
+    rowAt(
+      scene,
+      broker,
+      chipRow('taken', chipsOf(unacked, 'cyan', 1), 'first', store && !fogOf(scene.page) ? countdown : undefined),
+    ),
     definition.follow || !store
-      ? chipRow('deleted', deleted, 'last')
-      : chipRow(appliedLabel, appliedChips(scene), 'last'),
+      ? rowAt(scene, broker, chipRow('deleted', deleted, 'last'))
+      : rowAt(scene, store, chipRow(appliedLabel, appliedChips(scene), 'last')),
   ]
-  if (deadLabel !== undefined || deadLetters.length > 0)
-    rows.push(chipRow(deadLabel ?? 'dead', chipsOf(deadLetters, 'bad', Infinity), 'last'))
+  if (deadLabel !== undefined || (deadLetters.length > 0 && !isInFog(scene.page, broker)))
+    rows.push(rowAt(scene, broker, chipRow(deadLabel ?? 'dead', chipsOf(deadLetters, 'bad', Infinity), 'last')))
   return { kind: 'chips', labelWidth, rows }
 }
 
@@ -139,8 +161,9 @@ const waitChip = (steps: readonly QueueStep[]): Chip => {
 
 /** One message's steps from left to right, with the queue's waits above them and each write below its send. */
 const stepsShape = (scene: QueueScene, { key, title, noun }: NonNullable<Definition['follow']>): Shape => {
-  const { run, workers, store, appliedLabel, labelWidth, labelOf } = scene
-  const messages = run.history.filter(op => op.key === key && !isRead(op))
+  const { run, page, broker, workers, store, appliedLabel, labelWidth, labelOf } = scene
+  const isSeen = ({ id }: Operation): boolean => !fogOf(page) || scene.steps.some(({ op }) => op === id)
+  const messages = run.history.filter(op => op.key === key && !isRead(op) && isSeen(op))
   const followed = messages.at(-1)?.id
   const steps = scene.steps.filter(({ op }) => op === followed)
   const [queue, keys, writes]: [Chip[], Chip[], Chip[]] = [[], [], []]
@@ -172,20 +195,23 @@ const stepsShape = (scene: QueueScene, { key, title, noun }: NonNullable<Definit
   const { deduplicate } = Object(store && run.config(store))
   const isUntaken = run.lab.departures && messages.at(-1)?.outcome === 'ok' && queue.length === 0
   const rows = [
-    {
+    rowAt(scene, broker, {
       label: { text: 'queue' },
       chips: queue,
-      note: isUntaken ? ({ text: 'no worker has taken it', tint: 'dim' } as const) : undefined,
-    },
-    ...lanes.map(({ node, label, chips }) => ({
-      label,
-      chips,
-      note: chips.length === 0 ? otherWork(node) : undefined,
-    })),
-    ...(deduplicate ? [{ label: { text: 'its key' }, chips: keys }] : []),
-    { label: { text: appliedLabel }, chips: writes },
+      note: isUntaken ? { text: 'no worker has taken it', tint: 'dim' } : undefined,
+    }),
+    ...lanes.map(({ node, label, chips }) =>
+      rowAt(scene, node, { label, chips, note: chips.length === 0 ? otherWork(node) : undefined }),
+    ),
+    ...(deduplicate ? [rowAt(scene, store, { label: { text: 'its key' }, chips: keys })] : []),
+    rowAt(scene, store, { label: { text: appliedLabel }, chips: writes }),
   ]
-  return { kind: 'chips', heading: messages.length > 1 ? `${title} (the latest)` : title, labelWidth, rows }
+  return {
+    kind: 'chips',
+    heading: messages.length > 1 && !fogOf(page) ? `${title} (the latest)` : title,
+    labelWidth,
+    rows,
+  }
 }
 
 const barsOf = ({ run, steps, labelOf }: QueueScene, worker: NodeId): readonly SpanBar[] =>
@@ -234,10 +260,12 @@ const outageBars = ({ run, steps, store }: QueueScene): readonly SpanBar[] =>
 
 const timeShape = (scene: QueueScene, reservedRows: number): Shape => {
   const { outages } = scene.definition
+  const spanRowAt = (node: NodeId, row: SpanRow): SpanRow =>
+    isInFog(scene.page, node) ? { label: row.label, bars: [], isInFog: true } : row
   const rows = [
-    ...scene.senders.map(sender => senderRow(scene, sender)),
-    ...scene.workers.map(({ node, label }) => ({ label, bars: barsOf(scene, node) })),
-    ...(outages === undefined ? [] : [{ label: { text: outages }, bars: outageBars(scene) }]),
+    ...scene.senders.map(sender => spanRowAt(sender.node, senderRow(scene, sender))),
+    ...scene.workers.map(({ node, label }) => spanRowAt(node, { label, bars: barsOf(scene, node) })),
+    ...(outages === undefined ? [] : [spanRowAt(scene.store!, { label: { text: outages }, bars: outageBars(scene) })]),
   ]
   const axisUs = msToUs(scene.definition.axisMs ?? 10_000)
   const toUs = Math.max(axisUs, ...rows.flatMap(({ bars }) => bars.at(-1)?.toUs ?? []))
@@ -271,28 +299,29 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
   const fixedLabels = ['waiting', appliedLabel, definition.outages ?? '']
   return {
     observe: (before, event) => stepsAfter(before ?? [], event, broker, allWorkers),
+    supportsFog: machine => machine === broker || allWorkers.includes(machine),
     picture: (run, pageContext, steps = []) => {
       const nameOf = (node: NodeId): string => lookup(run.lab.displayNames, node) ?? node
       const deadLabel = dead(run, pageContext)?.text
+      const labelOfWorker = (node: NodeId): TintedLabel =>
+        nameOfPart(pageContext, node, { text: nameOf(node), tint: run.status(node) === 'down' ? 'bad' : 'plain' })
       const senders = allSenders.flatMap(({ node, label }) => {
         const shown = label(run, pageContext)
         return shown === undefined ? [] : { node, label: shown }
       })
       const labels = [
         ...fixedLabels,
-        ...allWorkers.map(nameOf),
+        ...allWorkers.map(node => labelOfWorker(node).text),
         deadLabel ?? '',
         ...senders.map(({ label }) => label.text),
       ]
       const labelWidth = Math.max(...labels.map(({ length }) => length))
       const workers = allWorkers
         .filter(node => node in run.world.nodes)
-        .map(
-          (node): Lane => ({
-            node,
-            label: { text: nameOf(node).padEnd(labelWidth), tint: run.status(node) === 'down' ? 'bad' : 'plain' },
-          }),
-        )
+        .map((node): Lane => {
+          const { text, tint } = labelOfWorker(node)
+          return { node, label: { text: text.padEnd(labelWidth), tint } }
+        })
       const labelOf = (op: string, tint: Tint): TintedLabel => {
         const text = textOf(run.operation(op)?.input ?? '')
         return { text, tint: (tint === 'plain' || tint === 'cyan' ? pageContext.colourOf(text) : undefined) ?? tint }
@@ -300,7 +329,8 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
       const scene = {
         definition,
         run,
-        steps,
+        page: pageContext,
+        steps: stepsInSight(steps, pageContext),
         broker,
         store,
         appliedLabel,
@@ -311,10 +341,12 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
         labelOf,
       }
       const work = definition.follow ? stepsShape(scene, definition.follow) : timeShape(scene, allWorkers.length)
+      const isAllFog = work.kind === 'spans' && work.rows.every(row => row.isInFog)
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text ?? legendOf(scene),
-        shapes: [queueShape(scene), ...(store ? [work] : []), ...caption(run, pageContext)],
+        isYours: isYou(pageContext, broker),
+        shapes: [queueShape(scene), ...(store && !isAllFog ? [work] : []), ...caption(run, pageContext)],
       }
     },
   }

@@ -4,7 +4,7 @@ import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { isRead } from '../../../kernel/operation.ts'
 import { formatDurationUs } from '../../../kernel/time.ts'
-import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { chooserOf, type MessageRecord, type TraceEvent } from '../../../kernel/trace.ts'
 import { quorumOptions } from '../../../protocols/quorum/config.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
 import type { Lab } from '../../definition/lab.ts'
@@ -15,9 +15,11 @@ import { formatStoredValue, formatValueOrSiblings } from '../../naming/value-tex
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption, compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
+import { fogOf, isInFog, isYou, isYourCrash, nameOfPart } from '../fog.ts'
+import { BLANK, FOG, struckLabel, type TintedLabel } from '../label.ts'
 import { isCutBothWays, roundTripUs } from '../links.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
+import { sentMessageOf } from '../message-content.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { ReplicaBox, ReplicaLine, ReplicaWire, RequestRow, WireMessage } from '../shapes/replicas.ts'
 import type { TextShape } from '../shapes/text.ts'
@@ -48,6 +50,8 @@ interface ReplicasState {
   readonly unapplied?: { readonly [node: string]: RequestId | undefined } | undefined
   /** The last write that was lost in each direction of a link, until the link heals or the receiver has caught up. */
   readonly lost: readonly LostMessage[]
+  /** What the learner's machine remembers of each wire: the last message in, and the last one out since. Latest first. */
+  readonly yourMessages?: readonly MessageRecord[]
   readonly countdowns?: Countdowns | undefined
   /** Only in a what-if. */
   readonly operations?: readonly ObservedQuorumOperation[] | undefined
@@ -56,6 +60,9 @@ interface ReplicasState {
 const INITIAL_STATE: ReplicasState = { versions: {}, lost: [] }
 const MESSAGE_WORDS: { readonly [purpose: string]: string } = { acknowledge: 'got it', repair: 'compare' }
 const REQUEST_WORDS: { readonly [purpose: string]: string } = { request: 'ask', reply: 'reply' }
+
+/** The machine cannot know how far its message has come, so each takes this long to reach the middle of the fog. */
+const INTO_FOG_US = 20_000
 
 /** A what-if's rows state delays one way. */
 const ROUND_TRIP_LEGEND: TextShape = {
@@ -71,8 +78,35 @@ const mayHaveChangedDelay = ({ departures }: Lab): boolean =>
 
 const isAbsent = (run: RunView, node: NodeId): boolean => run.world.nodes[node] === undefined
 
-const wallsOf = (run: RunView, nodes: readonly NodeId[]): readonly number[] =>
-  [...nodes.slice(1).keys()].filter(index => run.isSplitAt(nodes, index + 1))
+const showsCuts = (page: PanelPageContext): boolean => fogOf(page)?.showsCuts ?? true
+
+const wallsOf = (run: RunView, page: PanelPageContext, nodes: readonly NodeId[]): readonly number[] =>
+  [...nodes.slice(1).keys()].filter(index => showsCuts(page) && run.isSplitAt(nodes, index + 1))
+
+/** Leaves out background traffic, which serves no request, and the acks that the machine sends by itself. */
+const withYourMessages = (state: ReplicasState, event: TraceEvent, run: RunView): ReplicasState => {
+  if (!run.operator?.machine.fog) return state
+  const { node } = run.operator.machine
+  const { cause, effects } = event
+  const { yourMessages: before = [], versions } = state
+  if (isYourCrash(event, run)) {
+    const own = versions[node] && { [node]: { ...versions[node], previous: undefined } }
+    return { ...state, yourMessages: [], versions: { ...versions, ...own } }
+  }
+  const latest = [
+    ...(cause.type === 'deliver' && cause.node === node ? [cause.message] : []),
+    ...effects
+      .flatMap(effect => sentMessageOf(effect, event) ?? [])
+      .filter(({ from, info }) => from === node && (info.purpose !== 'acknowledge' || chooserOf(event) === node)),
+  ].filter(({ info }) => info.op !== undefined)
+  const withMessage = (messages: readonly MessageRecord[], message: MessageRecord): readonly MessageRecord[] => [
+    message,
+    ...messages.filter(({ from, to }) =>
+      message.from === node ? to !== message.to : from !== message.from && to !== message.from,
+    ),
+  ]
+  return latest.length === 0 ? state : { ...state, yourMessages: latest.reduce(withMessage, before) }
+}
 
 const stateAfterEvent = (
   before: ReplicasState,
@@ -118,13 +152,14 @@ const linesOfValue = (text: string, run: RunView, node: NodeId, key: string): re
 
 const wiresOf = (
   run: RunView,
-  { colourOf }: PanelPageContext,
+  page: PanelPageContext,
   nodes: readonly NodeId[],
-  { lost, versions }: ReplicasState,
+  { lost, versions, yourMessages = [] }: ReplicasState,
   hasRoundTrips: boolean,
 ): readonly ReplicaWire[] => {
-  const words = hasRoundTrips ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
-  const walls = wallsOf(run, nodes)
+  const fog = fogOf(page)
+  const words = hasRoundTrips || page.viewpoint ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
+  const walls = wallsOf(run, page, nodes)
   const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {
     const { info } = message
     const op = info.purpose === 'replicate' ? run.operation(info.op) : undefined
@@ -141,14 +176,20 @@ const wiresOf = (
     if ((run.lab.departures || hasRoundTrips) && (mayAnswerHeartbeat || repairsNothing)) return []
     const [from, to] = [nodes.indexOf(message.from), nodes.indexOf(message.to)]
     const wall = from < to ? walls.find(at => at >= from && at < to) : walls.findLast(at => at >= to && at < from)
-    return [{ label: { text, tint: colourOf(text) }, from, to, progress, wall }]
+    return [{ label: { text, tint: page.colourOf(text) }, from, to, progress, wall }]
   }
-  const messages = [
-    ...lost.flatMap(message => onWire(message, 'lost')),
-    ...run.messagesInFlight.flatMap(({ message, arrivesUs }) =>
-      onWire(message, (run.nowUs - message.sentUs) / Math.max(1, (arrivesUs ?? Infinity) - message.sentUs)),
-    ),
-  ]
+  const progressInFog = ({ from, to, sentUs }: MessageRecord): WireMessage['progress'] => {
+    if (isYou(page, to)) return 1
+    return showsCuts(page) && run.isCut(from, to) ? 'lost' : Math.min(1, (run.nowUs - sentUs) / INTO_FOG_US) / 2
+  }
+  const messages = fog
+    ? yourMessages.flatMap(message => onWire(message, progressInFog(message)))
+    : [
+        ...lost.flatMap(message => onWire(message, 'lost')),
+        ...run.messagesInFlight.flatMap(({ message, arrivesUs }) =>
+          onWire(message, (run.nowUs - message.sentUs) / Math.max(1, (arrivesUs ?? Infinity) - message.sentUs)),
+        ),
+      ]
   return nodes.flatMap((rightNode, right) =>
     nodes.slice(0, right).flatMap((leftNode, left) =>
       isAbsent(run, leftNode) || isAbsent(run, rightNode)
@@ -156,8 +197,12 @@ const wiresOf = (
         : {
             left,
             right,
-            isCut: isCutBothWays(run, leftNode, rightNode),
-            roundTrip: hasRoundTrips ? formatDurationUs(roundTripUs(run, leftNode, rightNode)) : undefined,
+            isCut: showsCuts(page) && isCutBothWays(run, leftNode, rightNode),
+            isInFog: fog !== null && !(fog.showsCuts && isCutBothWays(run, leftNode, rightNode)),
+            roundTrip:
+              hasRoundTrips && (fog?.showsDelays ?? true)
+                ? formatDurationUs(roundTripUs(run, leftNode, rightNode))
+                : undefined,
             messages: messages.filter(({ from, to }) => Math.min(from, to) === left && Math.max(from, to) === right),
           },
     ),
@@ -268,13 +313,14 @@ const roleLineOf = (run: RunView, node: NodeId, countdowns: Countdowns | undefin
 }
 
 const compileBox = (
-  { holds, lines, above = {}, overwritten, timestamps, roles }: Definition,
+  { holds, lines, heard, above = {}, overwritten, timestamps, roles }: Definition,
   node: NodeId,
   nodes: readonly NodeId[],
   lab: Lab,
   path: DefinitionPath,
 ): ((run: RunView, pageContext: PanelPageContext, state: ReplicasState) => ReplicaBox) => {
   const value = compileLiveLabel(holds, lab, [...path, 'holds'], node)
+  const news = compileLiveLabel(heard, lab, [...path, 'heard'], node)
   const further = lines?.map((line, index) => compileLiveLabel(line, lab, [...path, 'lines', index], node))
   const labels = (lookup(above, node) ?? []).map((label, index) =>
     compilePersonLabel(label, lab, [...path, 'above', node, index]),
@@ -284,6 +330,17 @@ const compileBox = (
   return (run, pageContext, { versions, unapplied, countdowns }) => {
     const name = lookup(run.lab.displayNames, node) ?? node
     const above = labels.map(label => label(run, pageContext) ?? BLANK)
+    if (isInFog(pageContext, node) && !isAbsent(run, node)) {
+      const rowCount = 1 + (further?.length ?? Number(overwritten !== undefined)) + Number(roles ?? false)
+      const dimmed = above.map((label): TintedLabel => (label === FOG ? label : { ...label, tint: 'dim' }))
+      return {
+        status: 'running',
+        leads: false,
+        name: { text: name, tint: 'dim' },
+        above: dimmed,
+        lines: [...Array<TintedLabel>(rowCount - 1).fill(FOG), news(run, pageContext) ?? FOG],
+      }
+    }
     if (isAbsent(run, node))
       return {
         status: 'absent',
@@ -313,7 +370,10 @@ const compileBox = (
     const leads = !isDown && run.servers.length > 1 && LEADING_ROLES.includes(run.view(node).role)
     return {
       leads,
-      name: { text: name, tint: pageContext.colourOf(name) ?? pageContext.colourOf(node) ?? 'strong' },
+      name: nameOfPart(pageContext, node, {
+        text: name,
+        tint: pageContext.colourOf(name) ?? pageContext.colourOf(node) ?? 'strong',
+      }),
       status: isDown ? 'down' : 'running',
       trouble: isDown || isWalledIn ? undefined : troubleLabelOf(run, node),
       above,
@@ -348,10 +408,11 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
     nodes.map(node => (isAbsent(run, node) ? (standIns.get(node) ?? node) : node))
   return {
     machines: nodes,
+    supportsFog: machine => nodes.includes(machine),
     observe: (before = INITIAL_STATE, event, run) => {
       const stored = overwritten === undefined ? before : stateAfterEvent(before, event, run, overwritten)
       const countdowns = definition.roles ? countdownsAfterEvent(stored.countdowns, event, run) : undefined
-      const state = countdowns === stored.countdowns ? stored : { ...stored, countdowns }
+      const state = withYourMessages(countdowns === stored.countdowns ? stored : { ...stored, countdowns }, event, run)
       if (!run.lab.departures || requests.length === 0) return state
       const operations = quorumOperationsAfterEvent(state.operations, event, run)
       return operations === state.operations ? state : { ...state, operations }
@@ -363,11 +424,11 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
         {
           kind: 'replicas',
           boxes: boxes.map(box => box(run, pageContext, state)),
-          walls: wallsOf(run, nodes),
+          walls: wallsOf(run, pageContext, nodes),
           wires:
             requests.length > 0 && !roundTrips ? [] : wiresOf(run, pageContext, wireEndsIn(run), state, roundTrips),
-          requests: requests.flatMap(request => request(run, pageContext, state) ?? []),
-          headings: requests.length > 0 ? columns.map(({ heading }) => heading) : [],
+          requests: fogOf(pageContext) ? [] : requests.flatMap(request => request(run, pageContext, state) ?? []),
+          headings: requests.length > 0 ? columns.map(({ heading }) => (fogOf(pageContext) ? '' : heading)) : [],
         },
         ...(roundTrips && mayHaveChangedDelay(run.lab) ? [ROUND_TRIP_LEGEND] : []),
         ...caption(run, pageContext),

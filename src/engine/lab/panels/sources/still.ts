@@ -35,9 +35,10 @@ export const createStillPictureDataSource: PanelDataSourceFactory<Definition> = 
   const { title, lines, alt } = definition
   if (alt === undefined) {
     const picture = { title, shapes: [listingOf(definition, path)] }
-    return { picture: () => picture }
+    return { supportsFog: () => true, picture: () => picture }
   }
   return {
+    supportsFog: () => true,
     picture: (_, { colourOf }) => ({
       title,
       shapes: [

@@ -9,12 +9,14 @@ import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
+import { isInFog, isYourCrash, withClientsInFog } from '../fog.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { originalOf, reportedCountOf, sentMessageOf, sequenceNumberOf } from '../message-content.ts'
-import type { ExchangeRow } from '../shapes/exchange.ts'
+import type { ExchangeRow, ExchangeShape } from '../shapes/exchange.ts'
 import { troubleLabelOf } from '../trouble.ts'
 import { fateOf, unreadLabelOf } from './attempts.ts'
+import { withViewpoint } from './exchange-fog.ts'
 
 const MAX_ROWS = 24
 const VISIBLE_ROWS = { min: 7, max: 10 }
@@ -34,6 +36,8 @@ interface Row {
   /** How many retries or counts in a row were lost, if more than one. */
   readonly times?: number
   readonly result?: TintedLabel | undefined
+  /** Whether the learner's machine has crashed since. */
+  readonly isForgotten?: boolean
 }
 
 interface StreamState {
@@ -56,7 +60,7 @@ const withArrival = (rows: readonly Row[], message: MessageRecord): readonly Row
   const index = rows.findLastIndex(row => row.message?.id === message.id)
   const row = rows[index]
   if (row === undefined) return rows
-  const arrived: Row = { ...row, fate: 'arrived', result: undefined }
+  const arrived: Row = { ...row, fate: 'arrived', result: undefined, isForgotten: false }
   if (row.kind === 'ack') return rows.with(index, arrived)
   if (row.fate === 'arrived') return [...rows, { ...arrived, kind: 'arrival' }]
   const later = rows
@@ -114,6 +118,20 @@ const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView, ends: Ends)
     message: { text: `${text} ${remark}`.trim(), direction: 'right', fate: progress, isContinued: kind === 'arrival' },
     right: isDroppedInside ? { text: 'drops it', tint: 'bad' } : (result ?? unreadLabelOf(message, run)),
   }
+}
+
+/** The receiver sees neither that a message is a retry or late, nor that it was wrong to apply it. */
+const asReceiverSees = ({ isRetry: _, times: __, ...row }: Row): readonly Row[] => {
+  if (row.kind === 'late' || row.fate === 'receive-omission') return []
+  const result = row.result?.tint === 'bad' ? ({ ...row.result, tint: 'strong' } as const) : row.result
+  return [{ ...row, kind: row.kind === 'arrival' ? 'message' : row.kind, result }]
+}
+
+/** The sender sees each message leave once, whatever became of it. */
+const asSenderSees = ({ times = 1, ...row }: Row): readonly Row[] => {
+  if (row.kind === 'ack') return [row]
+  const { fate: _, ...sent } = row
+  return row.kind === 'arrival' ? [] : Array(times).fill({ ...sent, kind: row.kind === 'late' ? 'message' : row.kind })
 }
 
 const nameOf = (op: unknown, run: RunView, ends: Ends): string =>
@@ -197,6 +215,7 @@ const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends
     if (sent) rows = withSent(rows, sent, event, run, ends)
     if (effect.type === 'lost') rows = withLoss(rows, effect.message, effect.reason)
   }
+  if (isYourCrash(event, run)) rows = rows.map(row => ({ ...row, isForgotten: true }))
   const excess = Math.max(0, rows.length - MAX_ROWS)
   return rows === state.rows ? state : { rows: rows.slice(excess), earlier: state.earlier + excess }
 }
@@ -225,23 +244,27 @@ export const createStreamDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
   return {
     machines: [sender, receiver],
     observe: (state = EMPTY, event, run) => observe(state, event, run, ends),
-    picture: (run, page, { rows, earlier } = EMPTY) => ({
-      title,
-      aside: aside(run, page)?.text,
-      shapes: [
-        {
-          kind: 'exchange',
-          left: { name: boxName(sender, run), state: troubleLabelOf(run, sender) ?? senderState(run, page) },
-          right: {
-            name: boxName(receiver, run),
-            state: troubleLabelOf(run, receiver) ?? withLettersJoined(receiverState(run, page)),
-          },
-          attempts: rows.map(row => [exchangeRowOf(row, rows, run, ends)]),
-          earlier,
-          rowRange: VISIBLE_ROWS,
+    supportsFog: machine => machine === sender || machine === receiver,
+    picture: (run, pageContext, { rows: all, earlier } = EMPTY) => {
+      const page = withClientsInFog(pageContext)
+      const asSeen = isInFog(page, sender) ? asReceiverSees : isInFog(page, receiver) ? asSenderSees : undefined
+      const rows = asSeen ? all.filter(({ isForgotten }) => !isForgotten).flatMap(asSeen) : all
+      const shape: ExchangeShape = {
+        kind: 'exchange',
+        left: { name: boxName(sender, run), state: troubleLabelOf(run, sender) ?? senderState(run, page) },
+        right: {
+          name: boxName(receiver, run),
+          state: troubleLabelOf(run, receiver) ?? withLettersJoined(receiverState(run, page)),
         },
-        ...caption(run, page),
-      ],
-    }),
+        attempts: rows.map(row => [exchangeRowOf(row, rows, run, ends)]),
+        earlier,
+        rowRange: VISIBLE_ROWS,
+      }
+      return {
+        title,
+        aside: aside(run, page)?.text,
+        shapes: [withViewpoint(shape, page, sender, receiver), ...caption(run, page)],
+      }
+    },
   }
 }

@@ -1,4 +1,5 @@
 import { lessonProgress } from '../../../../course/learner/progress.ts'
+import { namesInShowList } from '../../../../course/lesson/show-list.ts'
 import { runOfTrial, runOfTriedCase } from '../../../../course/play/machine-run.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { joinWithOr } from '../../../../engine/kernel/join-words.ts'
@@ -250,11 +251,12 @@ export const routineKind: TaskKind<RoutineTask> = {
     const viewpoint = { machine: task.goal.machine, isOpen: task.phase !== 'judged' }
     if (task.phase !== 'choosing') return { ...usual, viewpoint }
     const { trial, goal, situation } = task
-    const { picture } = goal.machine
+    const { picture, fog } = goal.machine
+    const panels = picture === null ? (fog ? namesInShowList(usual.showList, 'panel') : []) : [picture]
     return {
       ...usual,
       viewpoint,
-      showList: picture === null ? [] : [`panel=${picture}`],
+      showList: panels.map(name => `panel=${name}` as const),
       ownPanel: situationPanel(trial, situation),
       sampleRuns: NO_RUNS,
       isLive: false,
