@@ -184,8 +184,10 @@ const ratePlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
   })
 }
 
+const FOG_PLACEHOLDER = 'fog'
+
 export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
-  if (text === 'fog') return () => FOG.text
+  if (text === FOG_PLACEHOLDER) return () => FOG.text
   const [, request] = /^took\s+(.+)$/.exec(text) ?? []
   if (request !== undefined) return tookPlaceholder(request, lab, path)
   const [, option] = /^option\s+(.+)$/.exec(text) ?? []

@@ -273,6 +273,12 @@ const timeShape = (scene: QueueScene, reservedRows: number): Shape => {
   return { kind: 'spans', axis: { kind: 'time', fromUs, toUs }, rows, isDense: true, reservedRows }
 }
 
+const labelOfWorker = (run: RunView, page: PanelPageContext, node: NodeId): TintedLabel =>
+  nameOfPart(page, node, {
+    text: lookup(run.lab.displayNames, node) ?? node,
+    tint: run.status(node) === 'down' ? 'bad' : 'plain',
+  })
+
 const REQUIRED_FOR_WORK = ['workers', 'store', 'applied'] as const
 const FIELDS_OF_WORK = [...REQUIRED_FOR_WORK, 'senders', 'outages', 'follow', 'axisMs'] as const
 
@@ -301,17 +307,14 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
     observe: (before, event) => stepsAfter(before ?? [], event, broker, allWorkers),
     supportsFog: machine => machine === broker || allWorkers.includes(machine),
     picture: (run, pageContext, steps = []) => {
-      const nameOf = (node: NodeId): string => lookup(run.lab.displayNames, node) ?? node
       const deadLabel = dead(run, pageContext)?.text
-      const labelOfWorker = (node: NodeId): TintedLabel =>
-        nameOfPart(pageContext, node, { text: nameOf(node), tint: run.status(node) === 'down' ? 'bad' : 'plain' })
       const senders = allSenders.flatMap(({ node, label }) => {
         const shown = label(run, pageContext)
         return shown === undefined ? [] : { node, label: shown }
       })
       const labels = [
         ...fixedLabels,
-        ...allWorkers.map(node => labelOfWorker(node).text),
+        ...allWorkers.map(node => labelOfWorker(run, pageContext, node).text),
         deadLabel ?? '',
         ...senders.map(({ label }) => label.text),
       ]
@@ -319,7 +322,7 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
       const workers = allWorkers
         .filter(node => node in run.world.nodes)
         .map((node): Lane => {
-          const { text, tint } = labelOfWorker(node)
+          const { text, tint } = labelOfWorker(run, pageContext, node)
           return { node, label: { text: text.padEnd(labelWidth), tint } }
         })
       const labelOf = (op: string, tint: Tint): TintedLabel => {

@@ -50,7 +50,7 @@ interface ReplicasState {
   readonly unapplied?: { readonly [node: string]: RequestId | undefined } | undefined
   /** The last write that was lost in each direction of a link, until the link heals or the receiver has caught up. */
   readonly lost: readonly LostMessage[]
-  /** What the learner's machine remembers of each wire: the last message in, and the last one out since. Latest first. */
+  /** For each wire of the learner's machine: the last message in, and the last one out since. Latest first. */
   readonly yourMessages?: readonly MessageRecord[]
   readonly countdowns?: Countdowns | undefined
   /** Only in a what-if. */
