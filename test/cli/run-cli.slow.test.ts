@@ -135,6 +135,11 @@ describe('run', () => {
     expect(await reportOf('write(alice x)@100 read(alice x)@1000')).toMatch(/✓ +linearizable +holds/)
   })
 
+  test('says the same in JSON', async () => {
+    const { out } = await netsplit(['run', 'server', '--do', 'write(alice x)@100', '--format', 'json'])
+    expect(JSON.parse(out).verdicts[0]).toMatchObject({ answer: 'unknown', why: expect.stringContaining('no read') })
+  })
+
   test('plays a lab with the given commands and seed', async () => {
     const { exit, out, err } = await netsplit(['run', 'raft', '--seed', '7', '--do', 'p@500 w@1000'])
     expect(exit).toBe(0)

@@ -13,7 +13,7 @@ import { type CheckReport, HISTORY_TIME_FORMATS } from './report.ts'
 import { sessionGuarantees } from './sessions.ts'
 import { checkAgainst, modelledPartOf } from './specification.ts'
 import { inferObjectModel } from './subhistory.ts'
-import { whyUntested } from './untested.ts'
+import { undecidedIfUntested, whyUntested } from './untested.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from './verdict.ts'
 
 export interface HistoryCheckInput extends HistoryParsingOptions {
@@ -154,10 +154,7 @@ const createReport = (
 ): CheckReport => {
   const question = input.consistency ?? 'linearizable'
   const why = whyUntested(parsed.history)
-  const allVerdicts = checked.map(
-    (verdict): ConsistencyVerdict =>
-      verdict.answer === 'holds' && why ? { ...verdict, answer: 'unknown', why } : verdict,
-  )
+  const allVerdicts = checked.map(verdict => undecidedIfUntested(verdict, why))
   const [, CCv, CM] = allVerdicts
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts

@@ -1,5 +1,6 @@
 import { type History, isRead, type Operation } from '../kernel/operation.ts'
 import { transactionAccessesOf } from './transaction.ts'
+import type { ConsistencyVerdict } from './verdict.ts'
 
 const showsState = (op: Operation): boolean =>
   isRead(op) || op.kind === 'cas' || (op.kind === 'txn' && transactionAccessesOf(op).some(({ f }) => f === 'r'))
@@ -11,3 +12,7 @@ export const whyUntested = (history: History): string | undefined => {
     ? 'no read succeeded, so nothing was tested; record reads as well as writes'
     : 'no operation succeeded, so nothing was tested; record a history in which some reads and writes do'
 }
+
+/** A pass proves nothing if there is a reason `why` the history is untested. */
+export const undecidedIfUntested = (verdict: ConsistencyVerdict, why: string | undefined): ConsistencyVerdict =>
+  verdict.answer === 'holds' && why ? { ...verdict, answer: 'unknown', why } : verdict

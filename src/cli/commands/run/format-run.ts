@@ -59,13 +59,15 @@ const operationLines = (history: RunReport['history'], glyphs: Glyphs): string[]
 const verdictCells = (verdict: ConsistencyVerdict, isTested: boolean, glyphs: Glyphs): string[] => {
   switch (verdict.answer) {
     case 'holds':
-      return isTested
-        ? [glyphs.ok, verdict.consistency, 'holds']
-        : [glyphs.unknown, verdict.consistency, 'untested: no read succeeded']
+      return [glyphs.ok, verdict.consistency, 'holds']
     case 'violated':
       return [glyphs.bad, verdict.consistency, `violated: ${sanitizeLine(verdict.evidence.explanation)}`]
     case 'unknown':
-      return [glyphs.unknown, verdict.consistency, `unknown: ${sanitizeLine(verdict.why)}`]
+      return [
+        glyphs.unknown,
+        verdict.consistency,
+        isTested ? `unknown: ${sanitizeLine(verdict.why)}` : 'untested: no read succeeded',
+      ]
     default:
       return assertNever(verdict)
   }

@@ -1,4 +1,4 @@
-import { whyUntested } from '../../../engine/check/untested.ts'
+import { undecidedIfUntested, whyUntested } from '../../../engine/check/untested.ts'
 import { hasMachine } from '../../../engine/lab/definition/tasks.ts'
 import type { RunView } from '../../../engine/lab/run/run-view.ts'
 import { runLab } from '../../../engine/lab/runner/run-lab.ts'
@@ -20,6 +20,7 @@ export const buildRunReport = ({ lab, seed, settings, commands, endUs }: Resolve
     const isRetired = lab.definition.retiredIds?.goals.includes(id) ?? false
     return { id, description, isRetired, isReached: reached !== null, atUs: reached?.atUs ?? null }
   })
+  const isTested = whyUntested(run.judgedHistory.history) === undefined
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs }),
     lab: lab.id,
@@ -28,8 +29,10 @@ export const buildRunReport = ({ lab, seed, settings, commands, endUs }: Resolve
     trace: run.trace,
     history: run.history,
     findings: run.findings,
-    verdicts: run.verdicts(CHECKER_STEP_BUDGET),
-    isTested: whyUntested(run.judgedHistory.history) === undefined,
+    verdicts: run
+      .verdicts(CHECKER_STEP_BUDGET)
+      .map(verdict => undecidedIfUntested(verdict, isTested ? undefined : 'no read succeeded, so nothing was tested')),
+    isTested,
     goals,
     story: run.story,
     skippedCommands: run.commandLog.flatMap(({ text, refusal }) =>

@@ -2,9 +2,9 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { Detector } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { EMPTY_SHARDED_MAP, type ShardedMap, shardedEntry, withShardedEntry } from './sharded-map.ts'
 
 interface Decision {
@@ -17,7 +17,7 @@ interface Decisions {
   readonly firstByInstance: ShardedMap<Decision>
   /** Nodes that have been Byzantine or had their memory corrupted at any time. Their decisions do not count. */
   readonly faulty: ReadonlySet<NodeId>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 const withFaulty = (faulty: ReadonlySet<NodeId>, { cause }: TraceEvent): ReadonlySet<NodeId> => {
@@ -30,7 +30,7 @@ export const disagreementDetector: Detector<Decisions> = {
   name: 'disagreement',
   definition:
     'Two correct nodes decided different values for the same question, such as whether to attack, or which request has a sequence number. Decisions of Byzantine nodes and of nodes with corrupted memory do not count.',
-  initial: { firstByInstance: EMPTY_SHARDED_MAP, faulty: new Set(), findings: NO_FINDINGS },
+  initial: { firstByInstance: EMPTY_SHARDED_MAP, faulty: new Set(), findings: EMPTY_LIST },
   observe(state, event) {
     const faulty = withFaulty(state.faulty, event)
     let { firstByInstance, findings } = state
@@ -45,7 +45,7 @@ export const disagreementDetector: Detector<Decisions> = {
         continue
       }
       if (isSameJson(before.value, value)) continue
-      findings = appendFinding(findings, {
+      findings = appendToList(findings, {
         name: 'disagreement',
         atUs: event.atUs,
         atIndex: event.index,
@@ -58,5 +58,5 @@ export const disagreementDetector: Detector<Decisions> = {
     const same = faulty === state.faulty && firstByInstance === state.firstByInstance && findings === state.findings
     return same ? state : { firstByInstance, faulty, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

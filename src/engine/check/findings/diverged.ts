@@ -4,10 +4,10 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { ReplicaValue } from '../../kernel/view.ts'
 import { type DetectorContext, replicasOf } from '../detector-context.ts'
-import type { Detector, FindingName } from '../finding.ts'
+import type { Detector, Finding, FindingName } from '../finding.ts'
 import { SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { appliedWritesOf } from './run-notes.ts'
 import { EMPTY_SHARDED_MAP, type ShardedMap, shardedEntry, withShardedEntry } from './sharded-map.ts'
@@ -79,8 +79,8 @@ interface WritePredecessors {
 interface DivergenceState {
   readonly differing: ReadonlyMap<string, Difference>
   readonly predecessorsByKey: ReadonlyMap<string, WritePredecessors>
-  readonly diverged: FindingList
-  readonly converged: FindingList
+  readonly diverged: ChunkedList<Finding>
+  readonly converged: ChunkedList<Finding>
 }
 
 const RECENT_WRITES_PER_KEY = 48
@@ -228,7 +228,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
       next = { ...next, differing }
       if (before.kind === 'lagging') continue
       const finding = createFinding('converged', key, copies, context, event.index)
-      next = { ...next, converged: appendFinding(next.converged, finding) }
+      next = { ...next, converged: appendToList(next.converged, finding) }
       continue
     }
     const difference = differenceOf(before, copies, predecessorsByKey.get(key) ?? noPredecessors, context)
@@ -236,7 +236,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
     next = { ...next, differing: withEntry(next.differing, key, difference) }
     if (difference.kind === 'lagging') continue
     const finding = createFinding('diverged', key, copies, context, event.index)
-    next = { ...next, diverged: appendFinding(next.diverged, finding) }
+    next = { ...next, diverged: appendToList(next.diverged, finding) }
   }
   return next
 })
@@ -247,8 +247,8 @@ const eventSkippingDeadlineUs = ({ differing }: DivergenceState): number => (dif
 const initial: DivergenceState = {
   differing: new Map(),
   predecessorsByKey: new Map(),
-  diverged: NO_FINDINGS,
-  converged: NO_FINDINGS,
+  diverged: EMPTY_LIST,
+  converged: EMPTY_LIST,
 }
 
 export const divergedDetector: Detector<DivergenceState> = {
@@ -258,7 +258,7 @@ export const divergedDetector: Detector<DivergenceState> = {
   initial,
   observe,
   eventSkippingDeadlineUs,
-  report: state => findingsToArray(state.diverged),
+  report: state => listToArray(state.diverged),
 }
 
 export const convergedDetector: Detector<DivergenceState> = {
@@ -268,5 +268,5 @@ export const convergedDetector: Detector<DivergenceState> = {
   initial,
   observe,
   eventSkippingDeadlineUs,
-  report: state => findingsToArray(state.converged),
+  report: state => listToArray(state.converged),
 }

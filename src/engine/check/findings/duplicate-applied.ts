@@ -1,9 +1,9 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
-import type { Detector } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 import { EMPTY_SHARDED_MAP, type ShardedMap, shardedEntry, withShardedEntry } from './sharded-map.ts'
 
@@ -32,7 +32,7 @@ interface NodeRecord {
 
 interface Duplicates {
   readonly nodes: ReadonlyMap<NodeId, NodeRecord>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 const NEW_NODE: NodeRecord = {
@@ -67,7 +67,7 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
   name: 'duplicate-applied',
   definition:
     'A server applied the same operation twice: it mistook a retry or a duplicated message for a new request.',
-  initial: { nodes: new Map(), findings: NO_FINDINGS },
+  initial: { nodes: new Map(), findings: EMPTY_LIST },
   observe(state, event, context) {
     let { nodes, findings } = state
     if (event.cause.type === 'start') {
@@ -93,7 +93,7 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
       nodes = withEntry(nodes, note.node, { ...record, applications, count: record.count + 1 })
       if (same.length === 0) continue
       const op = context.history.findLast(candidate => candidate.id === note.op)
-      findings = appendFinding(findings, {
+      findings = appendToList(findings, {
         name: 'duplicate-applied',
         atUs: event.atUs,
         atIndex: event.index,
@@ -107,5 +107,5 @@ export const duplicateAppliedDetector: Detector<Duplicates> = {
     }
     return nodes === state.nodes ? state : { nodes, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

@@ -1,22 +1,22 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { Detector } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT } from '../format.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 
-export const falseSuspicionDetector: Detector<FindingList> = {
+export const falseSuspicionDetector: Detector<ChunkedList<Finding>> = {
   name: 'false-suspicion',
   definition:
     'A node suspected another that was still running: from outside, a slow or partitioned node looks the same as a crashed one.',
-  initial: NO_FINDINGS,
+  initial: EMPTY_LIST,
   observe(state, event, context) {
     let findings = state
     for (const effect of event.effects) {
       if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.suspect) continue
       const suspect = (effect.data as { readonly node?: Json } | null)?.node
       if (typeof suspect !== 'string' || context.status(suspect as NodeId) !== 'up') continue
-      findings = appendFinding(findings, {
+      findings = appendToList(findings, {
         name: 'false-suspicion',
         atUs: event.atUs,
         atIndex: event.index,
@@ -28,5 +28,5 @@ export const falseSuspicionDetector: Detector<FindingList> = {
     }
     return findings
   },
-  report: findingsToArray,
+  report: listToArray,
 }

@@ -2,12 +2,12 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { DetectorContext, MinimumSumInvariant } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
   readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 /** Null if any value is missing, is not a number, or may still be rolled back. */
@@ -50,7 +50,7 @@ const createFinding = (
 export const invariantBrokenDetector: Detector<BrokenInvariants> = {
   name: 'invariant-broken',
   definition: "A server's data violates an invariant: for example, an account is overdrawn or an item is oversold.",
-  initial: { violators: new Map(), findings: NO_FINDINGS },
+  initial: { violators: new Map(), findings: EMPTY_LIST },
   observe(state, event, context) {
     if (context.invariants.length === 0) return state
     let { violators, findings } = state
@@ -62,12 +62,12 @@ export const invariantBrokenDetector: Detector<BrokenInvariants> = {
         const isBroken = sum !== null && sum < rule.atLeast
         if (isBroken === before.includes(change.node)) continue
         if (isBroken && before.length === 0)
-          findings = appendFinding(findings, createFinding(rule, sum, change, context, event.index))
+          findings = appendToList(findings, createFinding(rule, sum, change, context, event.index))
         const others = before.filter(node => node !== change.node)
         violators = new Map(violators).set(rule, isBroken ? [...others, change.node] : others)
       }
     }
     return violators === state.violators ? state : { violators, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

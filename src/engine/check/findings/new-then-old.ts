@@ -5,9 +5,9 @@ import { invokedRequestOf } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import { EMPTY_SHARDED_MAP, type ShardedMap, shardedEntry, withShardedEntry } from './sharded-map.ts'
 import { jsonTextWrittenBy, possibleWritesOf, succeededBeforeInvocationOf } from './written-values.ts'
@@ -34,7 +34,7 @@ interface NewThenOldState {
   readonly successors: ShardedMap<readonly RequestId[]>
   /** For each key, the written values that reads have returned, in the order of `lastReturnedUs`. */
   readonly seenValues: ReadonlyMap<string, readonly SeenValue[]>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 const entryNameOf = (key: string, valueOrWrite: string): string => `${key}\n${valueOrWrite}`
@@ -189,7 +189,7 @@ const withRead = (
 export const newThenOldDetector: Detector<NewThenOldState> = {
   name: 'new-then-old',
   definition: 'Two reads, one after the other: the first saw the new value, the second saw the old one again.',
-  initial: { writes: EMPTY_SHARDED_MAP, successors: EMPTY_SHARDED_MAP, seenValues: new Map(), findings: NO_FINDINGS },
+  initial: { writes: EMPTY_SHARDED_MAP, successors: EMPTY_SHARDED_MAP, seenValues: new Map(), findings: EMPTY_LIST },
   observe(state, event, context) {
     let { writes, successors, seenValues, findings } = state
     const request = invokedRequestOf(event)
@@ -213,7 +213,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
       const current = { writes, successors, seenValues, findings }
       const valueRead = valueReadBy(op, current, context)
       const finding = detect(current, op, valueRead, context, event.index)
-      if (finding !== undefined) findings = appendFinding(findings, finding)
+      if (finding !== undefined) findings = appendToList(findings, finding)
       if (valueRead.writeOfValue !== undefined)
         seenValues = withEntry(seenValues, op.key, withRead(seenValues.get(op.key) ?? [], op, valueRead))
     }
@@ -224,5 +224,5 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
       findings === state.findings
     return same ? state : { writes, successors, seenValues, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

@@ -1,8 +1,8 @@
 import { type NodeId, parseRequestId, type RequestId } from '../../kernel/ids.ts'
-import type { Detector } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
 /** An operation's sequence number is the 3 in `alice#3`. */
@@ -16,14 +16,14 @@ interface AppliedFromClient {
 interface OutOfOrderState {
   /** Keyed like `n1 alice`. */
   readonly appliedByServerAndClient: ReadonlyMap<string, AppliedFromClient>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
     "A server applied one client's operations in a different order from the one in which the client sent them.",
-  initial: { appliedByServerAndClient: new Map(), findings: NO_FINDINGS },
+  initial: { appliedByServerAndClient: new Map(), findings: EMPTY_LIST },
   observe(state, event) {
     let { appliedByServerAndClient, findings } = state
     for (const { node, op, key } of appliedWritesOf(event)) {
@@ -40,7 +40,7 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
         isOvertaken ? { ...before, applied } : { highestSequenceNumber: sequenceNumber, highestOp: op, applied },
       )
       if (!isOvertaken) continue
-      findings = appendFinding(findings, {
+      findings = appendToList(findings, {
         name: 'out-of-order',
         atUs: event.atUs,
         atIndex: event.index,
@@ -56,5 +56,5 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
       ? state
       : { appliedByServerAndClient, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

@@ -5,8 +5,8 @@ import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf } from './run-notes.ts'
 
 type ExchangePhase = 'request-sent' | 'request-arrived' | 'reply-sent' | 'reply-arrived'
@@ -28,7 +28,7 @@ interface AvailabilityState {
   readonly openRequests: readonly OpenRequest[]
   readonly statusChangedUs: ReadonlyMap<NodeId, number>
   readonly hasSeenEndOfRun: boolean
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 type OpenRequests = AvailabilityState['openRequests']
@@ -149,7 +149,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
     'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up.',
-  initial: { openRequests: [], statusChangedUs: new Map(), hasSeenEndOfRun: false, findings: NO_FINDINGS },
+  initial: { openRequests: [], statusChangedUs: new Map(), hasSeenEndOfRun: false, findings: EMPTY_LIST },
   observe(state, event, context) {
     let { openRequests, statusChangedUs, hasSeenEndOfRun, findings } = state
     const invoked = invokedRequestOf(event)
@@ -168,7 +168,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       openRequests = openRequests.filter(open => open !== request)
       if (op.outcome === 'ok' || isCasMismatch(op)) continue
       const finding = detect(op, request, current, context, event.index)
-      if (finding !== undefined) findings = appendFinding(findings, finding)
+      if (finding !== undefined) findings = appendToList(findings, finding)
     }
     // Open requests count as unanswered only if nothing more can happen. In a run that was cut off, a reply might come.
     if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
@@ -176,7 +176,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       for (const request of openRequests) {
         const op = context.history.findLast(candidate => candidate.id === request.op)
         const finding = op === undefined ? undefined : detect(op, request, current, context, event.index)
-        if (finding !== undefined) findings = appendFinding(findings, finding)
+        if (finding !== undefined) findings = appendToList(findings, finding)
       }
     }
     const same =
@@ -188,5 +188,5 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   },
   // The messages of an open request have to be tracked.
   eventSkippingDeadlineUs: ({ openRequests }) => (openRequests.length === 0 ? Infinity : 0),
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

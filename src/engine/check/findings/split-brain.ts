@@ -4,8 +4,8 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { describeOperation, formatNodeId, SECONDS_TIME_FORMAT } from '../format.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry, withoutKey } from './copy-map.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type LeadershipState, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
@@ -26,7 +26,7 @@ interface SplitBrainState {
   readonly repliersByOp: ReadonlyMap<RequestId, readonly RivalLeader[]>
   /** If both leaders have an entry for the same period, that is a split brain. */
   readonly firstOpOfEachRival: readonly LeaderOperation[]
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
@@ -136,7 +136,7 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     endedPeriods: [],
     repliersByOp: noRepliers,
     firstOpOfEachRival: [],
-    findings: NO_FINDINGS,
+    findings: EMPTY_LIST,
   },
   observe(state, event, context) {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
@@ -162,7 +162,7 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
       const [otherLeaderOperation] = firstOpsOfPeriod
       firstOpOfEachRival = [...firstOpOfEachRival, { period, node, op }]
       if (otherLeaderOperation !== undefined)
-        findings = appendFinding(findings, createFinding(period, otherLeaderOperation, { node, op }, event))
+        findings = appendToList(findings, createFinding(period, otherLeaderOperation, { node, op }, event))
     }
     const same =
       leadership === state.leadership &&
@@ -172,5 +172,5 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
       findings === state.findings
     return same ? state : { leadership, endedPeriods, firstOpOfEachRival, repliersByOp, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

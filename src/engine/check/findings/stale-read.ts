@@ -5,9 +5,9 @@ import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { attemptedWriteKeys } from './attempted-write-keys.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry, withoutKey } from './copy-map.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf } from './run-notes.ts'
 import {
   jsonTextWrittenBy,
@@ -24,7 +24,7 @@ interface StaleReads {
    * read is stale if it returns a value from before this write.
    */
   readonly requiredWriteByRead: ReadonlyMap<string, Operation>
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 const withAcknowledgedWrite = (
@@ -85,7 +85,7 @@ export const staleReadDetector: Detector<StaleReads> = {
   name: 'stale-read',
   definition:
     'A read returned a value that had already been overwritten: the newer write was acknowledged before the read began.',
-  initial: { latestWrites: new Map(), requiredWriteByRead: new Map(), findings: NO_FINDINGS },
+  initial: { latestWrites: new Map(), requiredWriteByRead: new Map(), findings: EMPTY_LIST },
   observe(state, event, context) {
     let { latestWrites, requiredWriteByRead, findings } = state
     const request = invokedRequestOf(event)
@@ -102,7 +102,7 @@ export const staleReadDetector: Detector<StaleReads> = {
       if (requiredWrite === undefined) continue
       requiredWriteByRead = withoutKey(requiredWriteByRead, op.id)
       const finding = op.outcome === 'ok' ? detect(op, requiredWrite, context, event.index) : undefined
-      if (finding !== undefined) findings = appendFinding(findings, finding)
+      if (finding !== undefined) findings = appendToList(findings, finding)
     }
     const same =
       latestWrites === state.latestWrites &&
@@ -110,5 +110,5 @@ export const staleReadDetector: Detector<StaleReads> = {
       findings === state.findings
     return same ? state : { latestWrites, requiredWriteByRead, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

@@ -1,11 +1,11 @@
-import type { Detector } from '../finding.ts'
+import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT } from '../format.ts'
-import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { type LeadershipState, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
 
 interface TwoLeaders {
   readonly leadership: LeadershipState
-  readonly findings: FindingList
+  readonly findings: ChunkedList<Finding>
 }
 
 /** Two nodes merely believe that they are in charge. If both act on that belief, `splitBrainDetector` reports it. */
@@ -13,7 +13,7 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',
   definition:
     'Two nodes that have not crashed both believe that they are in charge of the same thing. This is harmless as long as only one of them can act on it.',
-  initial: { leadership: NO_LEADERS, findings: NO_FINDINGS },
+  initial: { leadership: NO_LEADERS, findings: EMPTY_LIST },
   observe(state, event, context) {
     const leadership = leadershipAfterEvent(state.leadership, event, context)
     if (leadership === state.leadership) return state
@@ -22,7 +22,7 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
       if (state.leadership.twoLeaderPeriods.includes(period)) continue
       const { a, b, terms } = period
       const scopeText = period.scope === '*' ? '' : ` of ${period.scope}`
-      findings = appendFinding(findings, {
+      findings = appendToList(findings, {
         name: 'two-leaders',
         atUs: event.atUs,
         atIndex: event.index,
@@ -34,5 +34,5 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
     }
     return { leadership, findings }
   },
-  report: state => findingsToArray(state.findings),
+  report: state => listToArray(state.findings),
 }

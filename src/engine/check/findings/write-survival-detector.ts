@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { type DetectorContext, replicasOf } from '../detector-context.ts'
 import type { Detector, Finding, FindingName } from '../finding.ts'
 import { attemptedWriteKeys } from './attempted-write-keys.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { appliedWritesOf, completedOperationsOf, hasNotes, rolledBackWritesOf } from './run-notes.ts'
 import {
   discardsWrite,
@@ -47,6 +48,13 @@ interface TrackedWriteState extends TrackedWrite {
 export interface WriteSurvivalDetectorState {
   readonly replication: OverwriteRecord
   readonly trackedWrites: readonly TrackedWriteState[]
+  /**
+   * Old writes that have been checked. Following them at every event would make a long run quadratic, so they are only
+   * checked again after each fault, and when the run ends.
+   */
+  readonly retiredWrites: ChunkedList<TrackedWriteState>
+  /** When the fault-free period began in which all of those were last checked. Null if there are none. */
+  readonly retiredCheckedPeriodStartUs: number | null
   /** Infinity if no check is due. */
   readonly nextCheckUs: number
   readonly hasSeenEndOfRun: boolean
@@ -89,20 +97,28 @@ const isSameTrackedWrite = (a: TrackedWrite, b: TrackedWrite): boolean =>
 
 const RECENT_WRITES = 256
 
-/**
- * Stops following an old write once it has been checked since the last fault, unless it is the latest of its key. A
- * later loss then shows in the newer writes, which build on it.
- */
-const withoutOldWrites = (
+const withRetired = (
+  state: WriteSurvivalDetectorState,
   writes: readonly TrackedWriteState[],
-  { faultFreeSinceUs }: OverwriteRecord,
-): readonly TrackedWriteState[] => {
-  const oldCount = writes.length - RECENT_WRITES
-  if (oldCount <= 0 || faultFreeSinceUs === null) return writes
-  const newestKey = writes.at(-1)?.key
-  return writes.filter(
-    (write, at) => at >= oldCount || write.lastCheckedPeriodStartUs !== faultFreeSinceUs || write.key !== newestKey,
-  )
+): WriteSurvivalDetectorState =>
+  writes.length === 0
+    ? state
+    : {
+        ...state,
+        retiredWrites: writes.reduce(appendToList, state.retiredWrites),
+        retiredCheckedPeriodStartUs: state.retiredCheckedPeriodStartUs ?? state.replication.faultFreeSinceUs,
+      }
+
+/** Retires the old writes to the newest write's key that have been checked since the last fault. */
+const withoutOldWrites = (state: WriteSurvivalDetectorState): WriteSurvivalDetectorState => {
+  const { trackedWrites, replication } = state
+  const oldCount = trackedWrites.length - RECENT_WRITES
+  if (oldCount <= 0 || replication.faultFreeSinceUs === null) return state
+  const newestKey = trackedWrites.at(-1)?.key
+  const isOld = (write: TrackedWriteState, at: number): boolean =>
+    at < oldCount && write.lastCheckedPeriodStartUs === replication.faultFreeSinceUs && write.key === newestKey
+  const recent = trackedWrites.filter((write, at) => !isOld(write, at))
+  return withRetired({ ...state, trackedWrites: recent }, trackedWrites.filter(isOld))
 }
 
 const createFinding = (
@@ -125,17 +141,24 @@ const createFinding = (
 const isAbout = (write: TrackedWrite) => (finding: Finding) =>
   finding.key === write.key && finding.ops[0] === write.affectedOp.id && finding.ops.at(-1) === write.writeId
 
-const earliestCheckUs = (
-  replication: OverwriteRecord,
-  writes: readonly TrackedWriteState[],
+/** Infinity if the retired writes have been checked since the last fault, or while it lasts. */
+const retiredCheckUs = (
+  { replication, retiredCheckedPeriodStartUs }: WriteSurvivalDetectorState,
   context: DetectorContext,
-): number => {
-  if (replication.faultFreeSinceUs === null) return Infinity
+): number =>
+  retiredCheckedPeriodStartUs === null || retiredCheckedPeriodStartUs === replication.faultFreeSinceUs
+    ? Infinity
+    : (lossCheckDueUs(replication, 0, context) ?? Infinity)
+
+const withNextCheck = (state: WriteSurvivalDetectorState, context: DetectorContext): WriteSurvivalDetectorState => {
+  const { replication, trackedWrites } = state
   let earliestEndUs = Infinity
-  for (const { lastCheckedPeriodStartUs, affectedOp } of writes)
-    if (lastCheckedPeriodStartUs !== replication.faultFreeSinceUs)
-      earliestEndUs = Math.min(earliestEndUs, affectedOp.endedUs)
-  return earliestEndUs === Infinity ? Infinity : (lossCheckDueUs(replication, earliestEndUs, context) ?? Infinity)
+  if (replication.faultFreeSinceUs !== null)
+    for (const { lastCheckedPeriodStartUs, affectedOp } of trackedWrites)
+      if (lastCheckedPeriodStartUs !== replication.faultFreeSinceUs)
+        earliestEndUs = Math.min(earliestEndUs, affectedOp.endedUs)
+  const dueUs = earliestEndUs === Infinity ? Infinity : lossCheckDueUs(replication, earliestEndUs, context)
+  return { ...state, nextCheckUs: Math.min(dueUs ?? Infinity, retiredCheckUs(state, context)) }
 }
 
 /** Whether every live copy holds the very value that the client wrote, from another confirmed write of that client. */
@@ -152,6 +175,57 @@ const repeatsStoredWrite = ({ writeId, key }: TrackedWrite, context: DetectorCon
   return copies.length > 0 && copies.every(copy => isTwin(copy.op))
 }
 
+/** Checks writes at one moment of a run, and keeps the findings up to date. */
+const createChecker = (
+  options: WriteSurvivalDetectorOptions,
+  state: WriteSurvivalDetectorState,
+  context: DetectorContext,
+  atIndex: number,
+) => {
+  const { replication } = state
+  const { faultFreeSinceUs } = replication
+  const isOld = (write: TrackedWriteState): boolean =>
+    write.lastCheckedPeriodStartUs !== 'waiting' && !reachesBackTo(replication, write.key, write.writeInvokedUs)
+  const testsByKey = new Map<string, ReturnType<typeof survivalTestFor>>()
+  const survives = (write: TrackedWriteState): boolean =>
+    testsByKey.getOrInsertComputed(write.key, key =>
+      survivalTestFor(replication, key, context, options.allowsUnseenOverwrites),
+    )(write.writeId, isOld(write))
+  const isDue = ({ affectedOp }: TrackedWrite): boolean =>
+    (lossCheckDueUs(replication, affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY) <= context.nowUs
+  let unapplied: ReadonlySet<RequestId> | undefined
+  const isUnapplied = ({ writeId }: TrackedWrite): boolean => {
+    unapplied ??= unappliedWritesOf(context)
+    return unapplied.has(writeId)
+  }
+  const isChecked = (write: TrackedWriteState): boolean =>
+    faultFreeSinceUs !== null && write.lastCheckedPeriodStartUs === faultFreeSinceUs
+  let { findings } = state
+  const findingsByOp = groupBy(findings, ({ ops }) => ops[0])
+  // If the run was cut off before it was quiescent, a write may yet be kept or lost, so report nothing new.
+  const isCutOff = context.endedWithEventsPending && !isQuiescent(context)
+
+  /** Returns the write as it is to be followed from here on, if at all. */
+  const check = (write: TrackedWriteState, due: boolean, mayReport: boolean): TrackedWriteState | undefined => {
+    const reported = findingsByOp.size === 0 ? undefined : findingsByOp.get(write.affectedOp.id)?.find(isAbout(write))
+    // A loss is disproved as soon as the write turns up, even during a fault.
+    if (!due && (reported === undefined || options.reportIf === 'kept')) return write
+    if (!mayReport && reported === undefined) return write
+    // A write that waits in a log is neither kept nor lost yet, so it stays due.
+    const isKept = survives(write)
+    const isWaiting = !isKept && isUnapplied(write)
+    // No reader can miss such a write. From here on its twin is tracked in its place.
+    if (options.reportIf === 'lost' && !isKept && !isWaiting && !reported && repeatsStoredWrite(write, context))
+      return undefined
+    const isFinding = !isWaiting && isKept === (options.reportIf === 'kept')
+    if (isFinding && reported === undefined && !isCutOff)
+      findings = [...findings, createFinding(options, write, context, atIndex)]
+    if (!isFinding && reported !== undefined) findings = findings.filter(finding => finding !== reported)
+    return due && !isChecked(write) ? withLastCheck(write, isWaiting ? 'waiting' : faultFreeSinceUs) : write
+  }
+  return { isOld, isDue, isChecked, check, findings: () => findings }
+}
+
 const checkTrackedWrites = (
   options: WriteSurvivalDetectorOptions,
   state: WriteSurvivalDetectorState,
@@ -159,65 +233,40 @@ const checkTrackedWrites = (
   atIndex: number,
   mayHaveChanged: (key: string) => boolean,
 ): WriteSurvivalDetectorState => {
-  const testsByKey = new Map<string, (write: RequestId) => boolean>()
-  const survives = (write: TrackedWrite): boolean => {
-    let test = testsByKey.get(write.key)
-    if (test === undefined) {
-      test = survivalTestFor(state.replication, write.key, context, options.allowsUnseenOverwrites)
-      testsByKey.set(write.key, test)
-    }
-    return test(write.writeId)
-  }
-  const isDue = ({ affectedOp }: TrackedWrite): boolean =>
-    (lossCheckDueUs(state.replication, affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY) <= context.nowUs
-  let unapplied: ReadonlySet<RequestId> | undefined
-  const isUnapplied = ({ writeId }: TrackedWrite): boolean => {
-    unapplied ??= unappliedWritesOf(context)
-    return unapplied.has(writeId)
-  }
   const { faultFreeSinceUs, predecessorsByKey } = state.replication
-  const canCheck = (write: TrackedWriteState): boolean =>
-    (write.wasConfirmedByStore === true || predecessorsByKey.has(write.key)) &&
-    (write.lastCheckedPeriodStartUs === 'waiting' || reachesBackTo(state.replication, write.key, write.writeInvokedUs))
-  const isChecked = (write: TrackedWriteState): boolean =>
-    faultFreeSinceUs !== null && write.lastCheckedPeriodStartUs === faultFreeSinceUs
+  const { isOld, isDue, isChecked, check, findings } = createChecker(options, state, context, atIndex)
   const dueKeys = new Set(state.trackedWrites.filter(write => !isChecked(write) && isDue(write)).map(({ key }) => key))
-  let { findings } = state
-  const findingsByOp = groupBy(findings, ({ ops }) => ops[0])
-  // If the run was cut off before it was quiescent, a write may yet be kept or lost, so report nothing new.
-  const isCutOff = context.endedWithEventsPending && !isQuiescent(context)
-  const stillTracked: TrackedWriteState[] = []
+  const [stillTracked, retiring]: [TrackedWriteState[], TrackedWriteState[]] = [[], []]
   for (const write of state.trackedWrites) {
     if (isChecked(write) && !mayHaveChanged(write.key) && !dueKeys.has(write.key)) {
       stillTracked.push(write)
       continue
     }
     const due = isDue(write)
-    if (due && !canCheck(write)) continue
-    const reported = findingsByOp.size === 0 ? undefined : findingsByOp.get(write.affectedOp.id)?.find(isAbout(write))
-    // A loss is disproved as soon as the write turns up, even during a fault.
-    if (!due && (reported === undefined || options.reportIf === 'kept')) {
-      stillTracked.push(write)
-      continue
+    if (due && write.wasConfirmedByStore !== true && !predecessorsByKey.has(write.key)) {
+      // The key's first write may still be on its way.
+      if (options.reportIf === 'kept') retiring.push(write)
+    } else if (due && isOld(write) && write.lastCheckedPeriodStartUs !== null) retiring.push(write)
+    else {
+      const checked = check(write, due, true)
+      if (checked) (due && isOld(checked) ? retiring : stillTracked).push(checked)
     }
-    // A write that waits in a log is neither kept nor lost yet, so it stays due.
-    const isKept = survives(write)
-    const isWaiting = !isKept && isUnapplied(write)
-    // No reader can miss such a write. From here on its twin is tracked in its place.
-    if (options.reportIf === 'lost' && !isKept && !isWaiting && !reported && repeatsStoredWrite(write, context))
-      continue
-    stillTracked.push(due && !isChecked(write) ? withLastCheck(write, isWaiting ? 'waiting' : faultFreeSinceUs) : write)
-    const isFinding = !isWaiting && isKept === (options.reportIf === 'kept')
-    if (isFinding && reported === undefined && !isCutOff)
-      findings = [...findings, createFinding(options, write, context, atIndex)]
-    if (!isFinding && reported !== undefined) findings = findings.filter(finding => finding !== reported)
   }
-  return {
-    ...state,
-    findings,
-    trackedWrites: stillTracked,
-    nextCheckUs: earliestCheckUs(state.replication, stillTracked, context),
+
+  let next = withRetired({ ...state, trackedWrites: stillTracked }, retiring)
+  const isBehind = retiring.some(write => !isChecked(write) && isOld(write))
+  if (context.ended || isBehind || retiredCheckUs(next, context) <= context.nowUs) {
+    // One fault can wipe out thousands of writes that built on one another. The latest of them stands for the rest.
+    const reportedKeys = new Set(findings().map(({ key }) => key))
+    for (const write of listToArray(next.retiredWrites).toReversed()) {
+      const count = findings().length
+      check(write, isDue(write), !reportedKeys.has(write.key))
+      if (findings().length > count) reportedKeys.add(write.key)
+    }
+    if (next.retiredCheckedPeriodStartUs !== null && faultFreeSinceUs !== null)
+      next = { ...next, retiredCheckedPeriodStartUs: faultFreeSinceUs }
   }
+  return withNextCheck({ ...next, findings: findings() }, context)
 }
 
 const newlyTrackedWrites = (
@@ -254,6 +303,8 @@ export const createWriteSurvivalDetector = (
   initial: {
     replication: EMPTY_OVERWRITE_RECORD,
     trackedWrites: [],
+    retiredWrites: EMPTY_LIST,
+    retiredCheckedPeriodStartUs: null,
     nextCheckUs: Number.POSITIVE_INFINITY,
     hasSeenEndOfRun: false,
     findings: [],
@@ -265,14 +316,15 @@ export const createWriteSurvivalDetector = (
     const faultsChanged = replication.faultFreeSinceUs !== state.replication.faultFreeSinceUs
     let next = state
     if (newWrites.length > 0 || replication !== state.replication || hasJustEnded) {
-      let { trackedWrites, nextCheckUs } = state
-      if (newWrites.length > 0) trackedWrites = withoutOldWrites(trackedWrites.concat(newWrites), replication)
-      if (newWrites.length > 0 || faultsChanged) nextCheckUs = earliestCheckUs(replication, trackedWrites, context)
-      next = { replication, trackedWrites, nextCheckUs, hasSeenEndOfRun: context.ended, findings: state.findings }
+      const trackedWrites = newWrites.length > 0 ? state.trackedWrites.concat(newWrites) : state.trackedWrites
+      next = { ...state, replication, trackedWrites, hasSeenEndOfRun: context.ended }
+      if (newWrites.length > 0) next = withoutOldWrites(next)
+      if (newWrites.length > 0 || faultsChanged) next = withNextCheck(next, context)
     }
     const changedKeys = keysToCheckAgain(next, event)
     const checksAll = hasJustEnded || (next.findings.length > 0 && (event.cause.type === 'start' || faultsChanged))
-    if (next.trackedWrites.length > 0 && (context.nowUs >= next.nextCheckUs || checksAll || changedKeys.length > 0))
+    const hasWrites = next.trackedWrites.length > 0 || next.retiredCheckedPeriodStartUs !== null
+    if (hasWrites && (context.nowUs >= next.nextCheckUs || checksAll || changedKeys.length > 0))
       next = checkTrackedWrites(options, next, context, event.index, key => checksAll || changedKeys.includes(key))
     return hasJustEnded ? { ...next, findings: next.findings.map(finding => ({ ...finding, final: true })) } : next
   },

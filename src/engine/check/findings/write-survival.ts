@@ -3,6 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import { type DetectorContext, replicasOf } from '../detector-context.ts'
 import { keysOfOperation } from '../transaction.ts'
+import { appendToList, type ChunkedList, EMPTY_LIST, listToArray } from './chunked-list.ts'
 import { withEntry } from './copy-map.ts'
 import {
   affectsOtherWrites,
@@ -41,10 +42,10 @@ interface PredecessorEdge {
 
 /** Tells a lost write from one that was simply replaced. */
 export interface OverwriteRecord {
-  /** Oldest first. */
+  /** The recent edges, oldest first. Every write copies and searches them. */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
-  /** For each key, the time up to which `predecessorsByKey` has been trimmed to save memory. */
-  readonly evictedUpToUs: ReadonlyMap<string, number>
+  /** The edges before those. Only the check of an old write reads them. */
+  readonly evictedByKey: ReadonlyMap<string, ChunkedList<PredecessorEdge>>
   /** When the last fault ended. It is 0 if there has been no fault, and null during a fault. */
   readonly faultFreeSinceUs: number | null
   /** Whether a message queue has accepted a write. Behind a queue, writes are applied only after their OK. */
@@ -54,7 +55,7 @@ export interface OverwriteRecord {
 
 export const EMPTY_OVERWRITE_RECORD: OverwriteRecord = {
   predecessorsByKey: new Map(),
-  evictedUpToUs: new Map(),
+  evictedByKey: new Map(),
   faultFreeSinceUs: 0,
   hasQueue: false,
   ledger: EMPTY_DELTA_LEDGER,
@@ -133,6 +134,9 @@ const indexAfter = (history: History, timeUs: number): number => {
   return low
 }
 
+const evictedUpToUsOf = (evicted: ChunkedList<PredecessorEdge> | undefined): number =>
+  evicted?.lastChunk.at(-1)?.atUs ?? -1
+
 /** An operation is checked a settling time after it ends, however long it takes, and needs all edges since it began. */
 const countEdgesToEvict = (
   key: string,
@@ -160,7 +164,7 @@ const countEdgesToEvict = (
 const mayHideCopies = (context: DetectorContext): boolean => context.faulty && !context.areOnlyClocksFaulty
 
 export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, event, context) => {
-  let { predecessorsByKey, evictedUpToUs } = state
+  let { predecessorsByKey, evictedByKey } = state
   const { cause, atUs } = event
   const hasQueue = state.hasQueue || hasQueuedWrite(event)
   const faultFreeSinceUs = mayHideCopies(context) ? null : (state.faultFreeSinceUs ?? atUs)
@@ -170,9 +174,10 @@ export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, ev
     const known = predecessorsByKey.get(key) ?? []
     const edges = change(known)
     if (edges === known) return
-    const evicted = countEdgesToEvict(key, edges, evictedUpToUs.get(key) ?? -1, faultFreeSinceUs, context)
-    if (evicted > 0) evictedUpToUs = withEntry(evictedUpToUs, key, edges[evicted - 1]?.atUs ?? 0)
-    predecessorsByKey = withEntry(predecessorsByKey, key, evicted > 0 ? edges.slice(evicted) : edges)
+    const evicted = evictedByKey.get(key) ?? EMPTY_LIST
+    const count = countEdgesToEvict(key, edges, evictedUpToUsOf(evicted), faultFreeSinceUs, context)
+    if (count > 0) evictedByKey = withEntry(evictedByKey, key, edges.slice(0, count).reduce(appendToList, evicted))
+    predecessorsByKey = withEntry(predecessorsByKey, key, count > 0 ? edges.slice(count) : edges)
   }
   if (cause.type === 'start' && cause.restarted && !cause.diskKept)
     for (const key of predecessorsByKey.keys()) update(key, known => undoneAt(cause.node, known, () => true))
@@ -186,7 +191,7 @@ export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, ev
     faultFreeSinceUs === state.faultFreeSinceUs &&
     hasQueue === state.hasQueue
     ? state
-    : { predecessorsByKey, evictedUpToUs, faultFreeSinceUs, hasQueue, ledger }
+    : { predecessorsByKey, evictedByKey, faultFreeSinceUs, hasQueue, ledger }
 })
 
 /** Whether the replica gave up the write that it held, rather than building on it. */
@@ -222,18 +227,13 @@ const ancestorsOf = (writes: readonly (RequestId | null)[], edges: Edges): Reado
 }
 
 /** The writes that live servers hold, and all that those superseded: an ordinary overwrite is not a loss. */
-const survivingWritesOf = (
-  state: OverwriteRecord,
-  key: string,
-  context: DetectorContext,
-): ReadonlySet<RequestId | null> => {
+const survivingWritesOf = (key: string, edges: Edges, context: DetectorContext): ReadonlySet<RequestId | null> => {
   const held: RequestId[] = []
   for (const node of replicasOf(context)) {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
     if (copy === undefined) continue
     for (const { op } of [copy, ...(copy.siblings ?? [])]) if (op) held.push(op)
   }
-  const edges = state.predecessorsByKey.get(key) ?? []
   const isUndone = ({ takenBy }: PredecessorEdge): boolean => takenBy?.length === 0
   if (!edges.some(isUndone)) return ancestorsOf(held, edges)
   // A step that was undone may live on in a snapshot, which leaves no notes. So it is ignored only if its write was
@@ -249,16 +249,25 @@ const survivingWritesOf = (
   )
 }
 
-/** Returns a test of whether a live server holds a write to `key`, or a value derived from it. */
+/**
+ * Returns a test of whether a live server holds a write to `key`, or a value derived from it. A write `isOld` if the
+ * recent edges do not reach back to it. Its test takes time in proportion to the whole run.
+ */
 export const survivalTestFor = (
   record: OverwriteRecord,
   key: string,
   context: DetectorContext,
   allowsUnseenOverwrites = false,
-): ((write: RequestId) => boolean) => {
+): ((write: RequestId, isOld: boolean) => boolean) => {
   if (!record.ledger.has(key)) {
-    const survivors = survivingWritesOf(record, key, context)
-    return write => survivors.has(write)
+    const recent = record.predecessorsByKey.get(key) ?? []
+    const allEdges = (): Edges => listToArray(record.evictedByKey.get(key) ?? EMPTY_LIST).concat(recent)
+    let [recentSurvivors, allSurvivors]: (ReadonlySet<RequestId | null> | undefined)[] = []
+    return (write, isOld) => {
+      if (isOld) allSurvivors ??= survivingWritesOf(key, allEdges(), context)
+      else recentSurvivors ??= survivingWritesOf(key, recent, context)
+      return (isOld ? allSurvivors : recentSurvivors)!.has(write)
+    }
   }
   const replicas = context.servers.filter(node => context.status(node) === 'up')
   // Counting is costly in a long run, and the first replica usually has the write.
@@ -274,9 +283,9 @@ export const survivalTestFor = (
 export const unappliedWritesOf = (context: DetectorContext): ReadonlySet<RequestId> =>
   new Set([...context.servers, ...context.clients].flatMap(node => context.view(node).unapplied ?? []))
 
-/** Unless the record reaches back to `invokedUs`, a write that was simply overwritten would look lost. */
+/** Whether the recent edges suffice to tell what has become of a write that was invoked then. */
 export const reachesBackTo = (record: OverwriteRecord, key: string, invokedUs: number): boolean =>
-  invokedUs > (record.evictedUpToUs.get(key) ?? -1)
+  invokedUs > evictedUpToUsOf(record.evictedByKey.get(key))
 
 export const isQuiescent = (context: DetectorContext): boolean =>
   context.serverMessagesInFlight === 0 &&

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { ackedWriteLostDetector } from '../../../../src/engine/check/findings/acked-write-lost.ts'
+import { dirtyReadDetector } from '../../../../src/engine/check/findings/dirty-read.ts'
 import { duplicateAppliedDetector } from '../../../../src/engine/check/findings/duplicate-applied.ts'
 import { lostUpdateDetector } from '../../../../src/engine/check/findings/lost-update.ts'
 import { newThenOldDetector } from '../../../../src/engine/check/findings/new-then-old.ts'
@@ -116,4 +117,65 @@ test.each([
     over = id
   }
   expect(play.complete(6000, slow, outcome).end(8000).found).toMatchObject([{ ops: [slow] }])
+})
+
+describe('a write that is older than a hundred others and two settling times', () => {
+  /** Ends at 5.5 s. Nobody reads these writes, and nobody hears that they succeeded. */
+  const overwrite = (play, first) => {
+    let over = first
+    for (const at of upTo(110)) {
+      const id = play.invoke(50 * at + 10, 'carol', 'write', at)
+      play.applied(50 * at + 11, 'n1', id, over, at)
+      over = id
+    }
+    return play
+  }
+  const afterOldWrite = (detector, outcome = 'ok') => {
+    const play = new Play(detector)
+    const old = play.invoke(0, 'alice', 'write', 'old')
+    play.applied(1, 'n1', old, null, 'old').complete(2, old, outcome)
+    return { play, old }
+  }
+  const wipe = play => play.status(6000, 'n1', 'down').status(6100, 'n1', 'up')
+
+  test.each([
+    ['was rolled back', false, 1],
+    ['was overwritten', true, 0],
+  ])('makes a late read dirty only if it %s', (_, isKept, count) => {
+    const { play, old } = afterOldWrite(dirtyReadDetector)
+    overwrite(play, isKept ? old : null).done(6000, 6001, 'bob', 'read', 'old')
+    expect(play.tick(7500).found).toHaveLength(count)
+    expect(play.end(8000).found).toHaveLength(count)
+  })
+
+  test('makes an early read dirty if a late fault wipes it out', () => {
+    const { play, old } = afterOldWrite(dirtyReadDetector)
+    const read = play.done(3, 4, 'bob', 'read', 'old')
+    expect(overwrite(play, old).found).toEqual([])
+    expect(wipe(play).tick(7500).found).toMatchObject([{ ops: [read, old] }])
+  })
+
+  test('is lost if a late fault wipes it out', () => {
+    const { play, old } = afterOldWrite(ackedWriteLostDetector)
+    expect(wipe(overwrite(play, old)).tick(7500).found).toMatchObject([{ ops: [old] }])
+  })
+
+  test('is lost if the chain that it began is discarded without a fault', () => {
+    const { play, old } = afterOldWrite(ackedWriteLostDetector)
+    const rival = overwrite(play, old).invoke(6000, 'bob', 'write', 'rival')
+    expect(play.applied(6001, 'n1', rival, null, 'rival').end(8000).found).toMatchObject([{ ops: [old] }])
+  })
+
+  test('is no longer kept if a late fault wipes it out', () => {
+    const { play, old } = afterOldWrite(unackedButKeptDetector, 'unknown')
+    expect(overwrite(play, old).found).toMatchObject([{ ops: [old] }])
+    expect(wipe(play).tick(7500).found).toEqual([])
+  })
+})
+
+test("a key's first write is kept even if it arrives long after its client gave up", () => {
+  const play = new Play(unackedButKeptDetector)
+  const late = play.invoke(0, 'alice', 'write', 1)
+  play.complete(100, late, 'unknown').tick(2000).applied(3000, 'n1', late, null, 1)
+  expect(play.end(5000).found).toMatchObject([{ ops: [late] }])
 })

@@ -79,7 +79,13 @@ export class Play {
 
   /** For memory: how large the state is as text. */
   get size(): number {
-    return JSON.stringify(this.#state, (_, value) => (value instanceof Map ? [...value] : value)).length
+    return this.sizeWithout()
+  }
+
+  sizeWithout(...fields: string[]): number {
+    return JSON.stringify(this.#state, (name, value) =>
+      fields.includes(name) ? undefined : value instanceof Map ? [...value] : value,
+    ).length
   }
 
   tick(atMs: number, node = 'n1'): this {

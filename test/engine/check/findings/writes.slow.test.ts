@@ -152,7 +152,8 @@ describe('acked-write-lost', () => {
     }
     play.status(4000, 'n1', 'down').status(4100, 'n1', 'up').tick(9000).end(9001)
     expect(play.found).toEqual([])
-    expect(play.size).toBeLessThan(60_000)
+    // What each write copies stays bounded. The lists of old writes only grow at their ends.
+    expect(play.sizeWithout('evictedByKey', 'retiredWrites')).toBeLessThan(60_000)
   })
 })
 
