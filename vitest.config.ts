@@ -5,7 +5,7 @@ const plugins = [bundledSources()]
 
 // `npm test` runs the test files that have none of these suffixes, and `npm run test:slow` those that have one but `.all`.
 
-/** These do not fit the budget of `npm run test:slow`, so they are left to `npm run test:all`. */
+/** These cost too much for `npm run test:slow`, so they are left to `npm run test:all`. */
 const ALL = ['test/**/*.all.test.{ts,tsx}']
 
 /** These do one thing a million times. V8 makes that much faster in a process that has done nothing else. */

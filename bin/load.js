@@ -86,20 +86,19 @@ const run = () => {
   const source = readAsFunction(bundle)
   // The bundle begins with its own name, /*netsplit-VERSION-HASH*/: V8 compares no more of a source than its length.
   const name = source.slice(source.indexOf('/*') + 2, source.indexOf('*/'))
-  // A cache holds only the functions that its run has called, so one made by `--version` would do little for a screen.
-  // Commands use theirs only until one of them has drawn a screen.
+  // A cache holds only the functions that its run has called. One that `--version` or the very first page has made does
+  // little for what later starts show, so it serves only until a run has drawn that.
   const cacheFor = use => `${name}-${use}-${process.version}-${process.platform}-${process.arch}.v8`
   const isHome = process.argv.length === 2
-  const screenCache = cacheFor(isHome ? 'home' : 'screen')
-  const screenData = readCache(screenCache)
-  const commandCache = isHome || screenData ? undefined : cacheFor('command')
-  const cachedData = commandCache ? readCache(commandCache) : screenData
+  const [lastingCache, interimCache] = (isHome ? ['home', 'first'] : ['screen', 'command']).map(cacheFor)
+  const lastingData = readCache(lastingCache)
+  const cachedData = lastingData ?? readCache(interimCache)
   const script = new vm.Script(source, { filename: bundle, cachedData })
   const isCached = cachedData !== undefined && !script.cachedDataRejected
-  if (!isCached || commandCache) {
-    let cacheToWrite = isCached ? undefined : commandCache
-    frameChannel.subscribe(() => {
-      cacheToWrite = screenCache
+  if (!isCached || !lastingData) {
+    let cacheToWrite = isCached || lastingData ? undefined : interimCache
+    frameChannel.subscribe(screen => {
+      if (!isHome || screen === 'home') cacheToWrite = lastingCache
     })
     writeCacheOnce(script, () => cacheToWrite)
   }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { bundle, bundleInputs } from './bundling/bundle.mjs'
+import { bundle, bundleInputs, WITH_SOURCE_MAP } from './bundling/bundle.mjs'
 import { compileContent } from './bundling/content.mjs'
 import { BUILD_CACHE, isMadeFrom, makeIfOutdated, markMadeFrom, sourcesOfDist } from './bundling/made-from.mjs'
 import { noticesFor } from './bundling/notices.mjs'
@@ -12,14 +12,11 @@ import { showProgress } from './bundling/progress.mjs'
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 
 /**
- * esbuild puts each module into an object literal whose only key is the module's path. V8 would make a hidden class for
- * each of the two thousand, but makes none for an object without a prototype.
+ * Heads a bundle with the name under which its code cache is kept: V8 itself compares only the source's length. The
+ * first line has only the banner, so the source map still fits.
  */
-const withoutHiddenClasses = source => source.replaceAll('=__esm({', '=__esm({__proto__:null,')
-
-/** Heads a bundle with the name under which its code cache is kept: V8 itself compares only the source's length. */
 const stamp = outfile => {
-  const source = withoutHiddenClasses(readFileSync(outfile, 'utf8'))
+  const source = readFileSync(outfile, 'utf8')
   // bin/load.js reads it as Latin-1.
   const foreign = /[^\0-\x7f]/.exec(source)
   if (foreign) throw new Error(`the bundle must be ASCII, but has ${JSON.stringify(foreign[0])} at ${foreign.index}`)
@@ -30,7 +27,8 @@ const stamp = outfile => {
 
 /** The files of dist/, and how each is made. */
 const BUNDLES = {
-  'netsplit.cjs': outfile => bundle('src/main.ts', outfile),
+  'netsplit.cjs': outfile => bundle('src/main.ts', outfile, { minify: true, ...WITH_SOURCE_MAP }),
+  // It keeps its names, because a learner can meet them in an error.
   'judge.cjs': outfile => bundle('src/judge.ts', outfile),
   'cache.cjs': outfile => bundle('src/files/cache.ts', outfile),
 }
@@ -39,7 +37,7 @@ const sources = sourcesOfDist()
 if (!isMadeFrom('dist', sources)) {
   showProgress('Bundling the program')
   mkdirSync('dist', { recursive: true })
-  const kept = [...Object.keys(BUNDLES), 'content', basename(BUILD_CACHE)]
+  const kept = [...Object.keys(BUNDLES), 'netsplit.cjs.map', 'content', basename(BUILD_CACHE)]
   for (const name of readdirSync('dist')) if (!kept.includes(name)) rmSync(join('dist', name), { recursive: true })
   const bundled = []
   for (const [name, make] of Object.entries(BUNDLES)) {

@@ -3,6 +3,7 @@ import type { CliDependencies } from './cli/context.ts'
 import { createProcessIo } from './cli/process-io.ts'
 import { openCompiledCourse } from './course/loading/compiled-course.ts'
 import { compiledCourseFolder } from './course/loading/compiled-course-folder.ts'
+import { crashReportOf } from './files/crash-report.ts'
 import { version } from './files/version.ts'
 import { capabilitiesOfOwnTerminal } from './tui/terminal/capabilities.ts'
 
@@ -49,7 +50,7 @@ const exitWithError = (error: unknown): never => {
   // A worker's error goes to the thread that started the worker. The full-screen UI has its own listener, which
   // restores the terminal before it reports the error.
   if (!isMainThread || process.listenerCount('unhandledRejection') > 0) throw error
-  process.stderr.write(`netsplit: ${error instanceof Error ? error.stack : String(error)}\n`)
+  process.stderr.write(`netsplit: ${crashReportOf(error)}\n`)
   process.exit(1)
 }
 

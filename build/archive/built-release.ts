@@ -28,7 +28,8 @@ const importingFrom = (folder: string, own: string): Plugin => ({
 })
 
 const loadIn = async <Module>(folder: string, file: string): Promise<Module> => {
-  const { bundle, PLUGINS } = createRequire(join(folder, 'package.json'))('./build/bundling/bundle.mjs')
+  // Up to 2.0.0, plugins that were passed to `bundle` replaced its own.
+  const { bundle, PLUGINS = [] } = createRequire(join(folder, 'package.json'))('./build/bundling/bundle.mjs')
   const outfile = join(folder, 'node_modules/.cache/netsplit', `${basename(file, '.ts')}.cjs`)
   await bundle(file, outfile, {
     // The program finds its other files from the place of its bundle.

@@ -1,3 +1,5 @@
+// `npm run archive COMMIT`: adds that release's course to archive/, and samples of what it stores to test/released/.
+
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -10,6 +12,7 @@ import { courseBasisAround } from '../../src/course/migrations/course-format.ts'
 import { RELEASES, type Release } from '../../src/course/migrations/releases.ts'
 import { editionOf } from '../../src/course/migrations/route-editions.ts'
 import { ContentError } from '../../src/files/content-error.ts'
+import { reportError } from '../bundling/report-error.mjs'
 import { type BuiltRelease, withBuiltRelease } from './built-release.ts'
 import { labsOf } from './labs.ts'
 import { pagesOf } from './pages.ts'
@@ -79,7 +82,9 @@ const addRelease = async (release: BuiltRelease): Promise<void> => {
   process.stdout.write(`Added ${version} to archive/, and its samples to ${SAMPLES}/${name}/.\n`)
 }
 
-export const main = async ([source]: readonly string[]): Promise<void> => {
+const main = async ([source]: readonly string[]): Promise<void> => {
   if (source === undefined) throw new ContentError({ file: LIST }, 'name a release, as in "npm run archive v2.0.0"')
   await withBuiltRelease(source, addRelease)
 }
+
+await main(process.argv.slice(2)).catch(reportError)

@@ -1,20 +1,20 @@
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { lazyImports } from './lazy-imports.mjs'
 import { standIns } from './stand-ins.mjs'
 
 const DEFINE = { 'process.env.NODE_ENV': '"production"', 'import.meta.url': 'bundleUrl' }
 /** yargs and conf ask where they lie. */
 const BANNER = { js: "const bundleUrl=require('node:url').pathToFileURL(__filename).href;" }
 
-export const PLUGINS = [standIns, lazyImports]
+/** A source map that leads to the line, without a copy of the sources. */
+export const WITH_SOURCE_MAP = { sourcemap: 'linked', sourcesContent: false }
 
 /**
  * Bundles a TypeScript entry with all its packages into one CommonJS file. `import()` stays lazy inside the file: what
  * only it reaches is evaluated when it is first called. Node loads one file much faster than hundreds of modules, and
  * the tutor, the commands and the worker threads share its compiled code.
  */
-export const bundle = (entry, outfile, options) =>
+export const bundle = (entry, outfile, { plugins = [], ...options } = {}) =>
   build({
     entryPoints: [entry],
     outfile,
@@ -38,12 +38,12 @@ export const bundle = (entry, outfile, options) =>
     legalComments: 'none',
     logLevel: 'warning',
     metafile: true,
-    plugins: PLUGINS,
+    plugins: [...plugins, standIns],
     ...options,
   })
 
 /** The files and folders on which a result of `bundle` depends: what it contains, and what says how to bundle. */
 export const bundleInputs = ({ metafile }) => [
-  ...Object.keys(metafile.inputs).filter(input => !/^(lazy|shared):/.test(input)),
+  ...Object.keys(metafile.inputs).filter(input => !input.startsWith('shared:')),
   ...['build/build.mjs', 'build/bundling', 'package.json', 'package-lock.json', 'tsconfig.json'],
 ]

@@ -1,6 +1,8 @@
 /**
  * Prints an error of a build script, and sets the exit code. A mistake in a lesson gets one line and exit code 2. Any
  * other error gets its stack trace and exit code 1.
+ *
+ * @param {Error} error
  */
 export const reportError = error => {
   const isLessonWrong = error?.name === 'ContentError'

@@ -4,7 +4,10 @@ import { basename, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { bundle } from './bundle.mjs'
 
-/** Bundles a TypeScript file as the program is bundled, and calls the `main(arguments)` that it exports. */
+/**
+ * Bundles a TypeScript file as the program is bundled, and calls the `main(arguments)` that it exports. That is for
+ * benchmarks, and for scripts that import JSX. Node runs any other script by itself.
+ */
 export const runTypeScript = async (file, args) => {
   const directory = join('node_modules', '.cache', 'netsplit')
   mkdirSync(directory, { recursive: true })

@@ -8,9 +8,9 @@ import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { startMeasuringCost } from './budget.mjs'
 import { changedFiles } from './changed.mjs'
 import { changedContent, testsOfContent } from './changed-content.mjs'
+import { cpuSeconds } from './cpu-time.mjs'
 import { slowTestsOfPart } from './test-files.mjs'
 import { testsNear } from './tests-near.mjs'
 
@@ -166,9 +166,9 @@ const [plan, argument] = process.argv.slice(2)
 const [first, ...groups] = await PLANS[plan](argument)
 const results = await Promise.all(first.map(run))
 // What the build costs depends on what it finds in its cache.
-const describeCost = plan === 'slow' ? startMeasuringCost() : null
+const secondsOfBuild = cpuSeconds()
 for (const group of groups) results.push(...(await Promise.all(group.map(run))))
-if (describeCost) note(await describeCost())
+if (plan === 'slow' && process.platform === 'linux') note(`${Math.round(cpuSeconds() - secondsOfBuild)} s of CPU time`)
 
 // A build server may keep only the end of the output.
 const failures = results.flatMap(result => result.failures)

@@ -1,3 +1,4 @@
+// `npm run try-release [NAME ...]`: installs what `npm run release` made in every way that users do, and runs it.
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -31,7 +32,7 @@ const attempt = (trial: Trial, scratch: string, version: string): { result: Resu
   }
 }
 
-export const main = async (args: readonly string[]): Promise<void> => {
+const main = async (args: readonly string[]): Promise<void> => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
   const error = usageError(args, version)
   if (error) {
@@ -58,3 +59,5 @@ export const main = async (args: readonly string[]): Promise<void> => {
   process.stdout.write(`${counts.join(', ')}\n`)
   if (results.includes('failed')) process.exitCode = 1
 }
+
+await main(process.argv.slice(2))

@@ -1,5 +1,6 @@
 import type { Argv } from 'yargs'
 import yargs from 'yargs'
+import { crashReportOf } from '../files/crash-report.ts'
 import { sanitize, sanitizeLine } from '../tui/terminal/sanitize.ts'
 import { argumentsForYargs } from './arguments-for-yargs.ts'
 import { cliCommands, commandGroups } from './command-list.ts'
@@ -37,7 +38,7 @@ export const runCli = async (argv: readonly string[], dependencies: CliDependenc
     return await dispatch(words[0] === 'help' ? [...words.slice(1), '--help'] : words, dependencies, io)
   } catch (error) {
     for (const line of describeError(error)) io.stderr.write(`netsplit: ${line}\n`)
-    if (argv.includes('--verbose') && error instanceof Error) io.stderr.write(`${sanitize(error.stack ?? '')}\n`)
+    if (argv.includes('--verbose') && error instanceof Error) io.stderr.write(`${sanitize(crashReportOf(error))}\n`)
     return 2
   }
 }

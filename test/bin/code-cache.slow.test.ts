@@ -69,14 +69,15 @@ describe('the code cache', () => {
     expect(statSync(cache()).mode & 0o777).toBe(0o600)
   })
 
-  it('of the home screen is kept apart from that of the commands, and written only by a run that drew a frame', () => {
+  it('of the first page gives way to that of the home screen, and both are kept apart from that of the commands', () => {
+    const uses = () => caches().map(name => /-(command|first|home)-/.exec(name)[1])
+    const draw = "require('node:diagnostics_channel').channel('netsplit.frame').publish(process.env.SCREEN)"
+    writeFileSync(join(root, 'dist', 'netsplit.cjs'), `${PROGRAM}if (process.env.SCREEN) ${draw}`)
     expect(run({}, ['--version'])).toBe(GOOD)
-    expect(run({}, [])).toBe(GOOD)
-    expect(caches()).toEqual([expect.stringContaining('-command-')])
-    const draw = "require('node:diagnostics_channel').channel('netsplit.frame').publish(null)"
-    writeFileSync(join(root, 'dist', 'netsplit.cjs'), PROGRAM + draw)
-    expect(run({}, [])).toBe(GOOD)
-    expect(caches().filter(name => name.includes('-home-'))).toHaveLength(1)
+    expect(run({ SCREEN: 'lesson' }, [])).toBe(GOOD)
+    expect(uses()).toEqual(['command', 'first'])
+    expect(run({ SCREEN: 'home' }, [])).toBe(GOOD)
+    expect(uses()).toEqual(['command', 'first', 'home'])
   })
 
   it('of a command that only prints gives way to that of the first command that draws', () => {

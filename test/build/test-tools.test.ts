@@ -3,7 +3,6 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
-import { describeCost } from '../../build/testing/budget.mjs'
 import { cpuSeconds } from '../../build/testing/cpu-time.mjs'
 import { isQuick, slowTestsOfPart, testsUnder } from '../../build/testing/test-files.mjs'
 import { testsNear } from '../../build/testing/tests-near.mjs'
@@ -107,13 +106,6 @@ it("CPU time includes a child's", () => {
   const began = cpuSeconds()
   execFileSync(process.execPath, ['-e', 'while (process.cpuUsage().user < 1e5);'])
   expect(cpuSeconds() - began).toBeGreaterThan(0.08)
-})
-
-it("the gate's cost is the same on a machine of half the speed, and too much gets advice", () => {
-  const share = (...measured) => describeCost(...measured).replace(/, \d+ s of CPU time/, '')
-  expect(share(2000, 1)).toBe(share(1000, 0.5))
-  expect(share(1000, 0.5)).toMatch(/^cost: \d\d % of the budget \(2000 of \d+ yardsticks\)$/)
-  expect(share(5000, 0.5)).toContain('leave it to test:all')
 })
 
 it('the parts of test:all have every slow file once', () => {

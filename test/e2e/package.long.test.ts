@@ -18,7 +18,7 @@ it('the tarball runs where nothing else is installed', async () => {
   // No code cache, which would fit one version of Node on one platform, and nothing that only a build needs.
   const unexpected = packed.files.filter(
     ({ path }: { readonly path: string }) =>
-      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|releases\/[\d.]+\.json\.gz|judge\.cjs|netsplit\.cjs|THIRD-PARTY-NOTICES\.txt|python\/.*\.py|content\/.*\.json)|lessons\/(template|exercises|briefs|designs)\/.*|docs\/[\w/-]+\.md|\w+\.md|LICENSE|package\.json)$/.test(
+      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|releases\/[\d.]+\.json\.gz|judge\.cjs|netsplit\.cjs(\.map)?|THIRD-PARTY-NOTICES\.txt|python\/.*\.py|content\/.*\.json)|lessons\/(template|exercises|briefs|designs)\/.*|docs\/[\w/-]+\.md|\w+\.md|LICENSE|package\.json)$/.test(
         path,
       ),
   )

@@ -70,7 +70,9 @@ const film = async (script: PictureScript): Promise<string> => {
 }
 
 /** Films the pictures whose files have one of these words in their names, or all of them. */
-export const main = async (names: readonly string[]): Promise<void> => {
+const main = async (names: readonly string[]): Promise<void> => {
   for (const [file, script] of Object.entries(PICTURE_SCRIPTS))
     if (names.length === 0 || names.some(name => file.includes(name))) writeFileSync(file, await film(script))
 }
+
+if (import.meta.main) await main(process.argv.slice(2))

@@ -20,7 +20,7 @@ import { Ticker } from './ticker.ts'
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { updateApp } from './update.ts'
 
-/** `bin/load.js` keeps the screen's code cache only if a frame is announced here. */
+/** `bin/load.js` learns here which screens were drawn, and names its code cache after them. */
 const frameChannel = channel('netsplit.frame')
 
 export interface RunningApp {
@@ -107,7 +107,7 @@ export const runApp = (
     // The message that reports the save draws the frame.
     if (effectRunner.isSavingResult) return
     renderer.render(<App model={model} send={dispatch} />)
-    frameChannel.publish(null)
+    frameChannel.publish(currentScreen(model).kind)
     ticker.yieldToFrame()
   }
 

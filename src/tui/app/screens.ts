@@ -66,31 +66,30 @@ const asPractice =
     return { ...screen, keys: () => withResults(screen.keys(), (result, key) => goOnAfterPractice(model, key, result)) }
   }
 
-/** Functions, so that a screen's code is not loaded until it opens (see `build/bundling/lazy-imports.mjs`). */
-const SCREENS: { readonly [Kind in keyof StateByScreen]: () => Opener<StateByScreen[Kind]> } = {
-  lesson: () => custom(lessonDefinition, applyLessonTransition),
-  sandbox: () => custom(sandboxDefinition, applySandboxTransition),
-  progress: () => custom(progressDefinition, applyProgressTransition),
-  incident: () => asPractice(custom(incidentDefinition, applyIncidentTransition)),
-  exercise: () => asPractice(custom(exerciseDefinition, applyExerciseTransition)),
-  design: () => asPractice(plain(designDefinition)),
-  quiz: () => asPractice(plain(quizDefinition)),
-  'route-list': () => custom(routeListDefinition, applyRouteListTransition),
-  'route-overview': () => custom(routeOverviewDefinition, applyRouteOverviewTurn),
-  'what-if': () => plain(whatIfDefinition),
-  'own-design': () => plain(ownDesignDefinition),
-  'existing-solution': () => plain(existingSolutionDefinition),
-  'atlas-system': () => plain(atlasSystemDefinition),
-  comparison: () => plain(comparisonDefinition),
-  'track-recap': () => plain(trackRecapDefinition),
-  'design-review': () => plain(designReviewDefinition),
-  help: () => plain(helpDefinition),
-  'go-to': () => plain(goToDefinition),
+const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Kind]> } = {
+  lesson: custom(lessonDefinition, applyLessonTransition),
+  sandbox: custom(sandboxDefinition, applySandboxTransition),
+  progress: custom(progressDefinition, applyProgressTransition),
+  incident: asPractice(custom(incidentDefinition, applyIncidentTransition)),
+  exercise: asPractice(custom(exerciseDefinition, applyExerciseTransition)),
+  design: asPractice(plain(designDefinition)),
+  quiz: asPractice(plain(quizDefinition)),
+  'route-list': custom(routeListDefinition, applyRouteListTransition),
+  'route-overview': custom(routeOverviewDefinition, applyRouteOverviewTurn),
+  'what-if': plain(whatIfDefinition),
+  'own-design': plain(ownDesignDefinition),
+  'existing-solution': plain(existingSolutionDefinition),
+  'atlas-system': plain(atlasSystemDefinition),
+  comparison: plain(comparisonDefinition),
+  'track-recap': plain(trackRecapDefinition),
+  'design-review': plain(designReviewDefinition),
+  help: plain(helpDefinition),
+  'go-to': plain(goToDefinition),
 }
 
 /** Generic, so that TypeScript can check that `state` has the type that `SCREENS[kind]` expects. */
 const open = <Kind extends keyof StateByScreen>(model: AppModel, kind: Kind, state: StateByScreen[Kind]): OpenScreen =>
-  SCREENS[kind]()(model, state)
+  SCREENS[kind](model, state)
 
 const openMenu: Opener<MenuState> = (model, menu) =>
   custom(() => menuDefinition(menu, model, menuOriginOf(model), model.lastLesson), applyMenuTransition)(model, menu)

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { crashReportOf } from '../../files/crash-report.ts'
 import { BACKGROUND_QUERY } from './background.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
@@ -77,7 +78,7 @@ const reportCrash = (error: unknown): void => {
     process.stderr.write(`netsplit: ${sanitizeLine(error.message)}\n`)
     process.exit(2)
   }
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`)
+  process.stderr.write(`${crashReportOf(error)}\n`)
   process.exit(1)
 }
 

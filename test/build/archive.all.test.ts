@@ -47,7 +47,7 @@ const projectIn = home => {
   return {
     cwd,
     git,
-    archive: () => attempt(process.execPath, ['build/archive/archive.mjs', '.']),
+    archive: () => attempt(process.execPath, ['build/archive/write-archive.ts', '.']),
     netsplit: (args, more) => JSON.parse(run(process.execPath, ['bin/netsplit.js', ...args], more)),
     /** Rewords a question and delays the lab's first write, then commits and builds. */
     release: (version, startMs) => {
