@@ -5,6 +5,7 @@
  */
 
 import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
+import { textEntriesOf } from '../../engine/lab/definition/resolve-tasks.ts'
 import type { GoalDefinition } from '../../engine/lab/definition/task-schema.ts'
 import { type Page, printableKeysOf } from '../lesson/page.ts'
 import type { PageStop } from '../lesson/page-stops.ts'
@@ -80,12 +81,12 @@ const stepWithGuesses = (step: Step): Step => {
   )
   const denies = /^(no|none|nobody|nothing) /.test(say) && examples.some(text => /^[\d.,]+( ?%| m?s)?$/.test(text))
   const total = examples.some(text => !text.includes(' ')) ? /^all (\S*\d\S*) /.exec(say)?.[1] : undefined
-  const causes = typeof because === 'string' && ADVICE.test(because) ? [{ text: because }] : because
+  const causes = typeof because === 'string' && !ADVICE.test(because) ? [] : textEntriesOf(because)
   return {
     ...(denies && { denies }),
     ...(total !== undefined && { total }),
     ...step,
-    ...(typeof causes === 'object' && { because: causes.map(cause => withAdvises(cause, cause.text)) }),
+    ...(causes.length > 0 && { because: causes.map(cause => withAdvises(cause, cause.text)) }),
   }
 }
 

@@ -1,6 +1,7 @@
 import { allDetectors } from '../../engine/check/findings/detectors.ts'
 import { groupBy } from '../../engine/kernel/group-by.ts'
 import { joinWithOr } from '../../engine/kernel/join-words.ts'
+import { textEntriesOf } from '../../engine/lab/definition/resolve-tasks.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { operatorKeywords, outagesOnPage } from '../catalogue/find-outages.ts'
 import { allPagesOf, findTeachingPage } from '../catalogue/teaching-page.ts'
@@ -72,7 +73,11 @@ const linkTo = (lesson: Lesson, page: Page): NonNullable<SearchEntry['page']> =>
 
 /** The answers to questions and puzzles are left out, so that a hit does not give them away. */
 const textOfTask = ({ lab }: Lesson, { task }: Page): readonly string[] =>
-  task.kind === 'goal' ? (lab.goals ?? []).flatMap(({ id, why }) => (task.goals.includes(id) && why ? why : [])) : []
+  task.kind === 'goal'
+    ? (lab.goals ?? []).flatMap(({ id, why }) =>
+        task.goals.includes(id) ? textEntriesOf(why).map(({ text }) => text) : [],
+      )
+    : []
 
 const pageEntry = (lesson: Lesson, page: Page): SearchEntry => {
   const link = linkTo(lesson, page)

@@ -31,6 +31,10 @@ const applicable = (texts: readonly ConditionalText[], run: RunView): readonly R
     return text === null ? [] : { template, text, advises }
   })
 
+/** An entry applies if its condition holds, and all its measures have a value. */
+export const firstApplicable = (texts: readonly ConditionalText[], run: RunView): ConditionalText | undefined =>
+  texts.find(text => applicable([text], run).length > 0)
+
 /** Until the run `isOver`, a step has failed only if it cannot come true again. */
 export const failedPartsOf = ({ parts }: Goal, run: RunView, isOver: boolean): readonly GoalPart[] =>
   parts.filter(({ when }) => (isOver ? !conditionHolds(when, run) : isPermanentlyFalse(when, run)))

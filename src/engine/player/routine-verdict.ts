@@ -1,12 +1,39 @@
-import { firstTrialOf, isStepKept, openSituationOf, resultOf, type Trial } from '../lab/tasks/trial.ts'
+import type { Lab } from '../lab/definition/lab.ts'
+import { type Goal, hasMachine, type MachineGoal, type WinExplanation } from '../lab/definition/tasks.ts'
+import { conditionHolds } from '../lab/run/condition-holds.ts'
+import type { RunView } from '../lab/run/run-view.ts'
+import {
+  firstTrialOf,
+  isStepKept,
+  openSituationOf,
+  resultOf,
+  type Trial,
+  trialsOfSolution,
+} from '../lab/tasks/trial.ts'
 import { describeMiss, reasonsForLoss } from './reasons.ts'
 import type { Verdict } from './verdict.ts'
+
+/** The entry of `why` for a routine that has these runs, one for each case. */
+export const explanationOf = (
+  { machine }: MachineGoal,
+  runs: readonly { readonly session: RunView }[],
+): WinExplanation | undefined =>
+  machine.explanations.find(({ when }) =>
+    runs.every(({ session }, index) => !when?.[index] || conditionHolds(when[index], session)),
+  )
+
+/** Why the routine has won, or has completed a dilemma. Empty if the author does not say. */
+export const whyOfTrial = ({ goal, results }: Trial): string => explanationOf(goal, results)?.text ?? ''
+
+/** Why the author's solution of any goal works. */
+export const whyOfSolution = (lab: Lab, goal: Goal): string | null =>
+  goal.successExplanation ?? ((hasMachine(goal) && whyOfTrial(trialsOfSolution(lab, goal).at(-1)!)) || null)
 
 /** What is said about one case of a routine that has its verdict. */
 export const verdictOnCase = (trial: Trial, index: number): Verdict => {
   const { goal, results, caseIndex } = trial
   const { kind, session } = results[index]!
-  if (resultOf(trial).kind === 'passed') return { kind: 'solved', text: goal.successExplanation ?? '' }
+  if (resultOf(trial).kind === 'passed') return { kind: 'solved', text: whyOfTrial(trial) }
   if (kind !== 'failed') {
     const here = kind === 'passed' ? 'This case goes well' : 'You have not chosen for this case yet'
     return { kind: 'open', text: `${here}, but another fails. Press ${caseIndex > index ? '↓' : '↑'} to get to it.` }

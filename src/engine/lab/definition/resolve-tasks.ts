@@ -20,6 +20,7 @@ import type {
   GoalPart,
   PredictionQuestion,
   ResolvedRunDefinition,
+  Truth,
   WhatIfQuestion,
 } from './tasks.ts'
 import type { WhatIfDefinition } from './what-if-schema.ts'
@@ -129,21 +130,41 @@ const resolvePrediction = (
 interface TextDefinition {
   readonly text: string
   readonly when?: string
+  readonly truth?: string
   readonly on?: readonly string[]
   readonly advises?: boolean
 }
 
+/** A lab file can give a single entry without its list, and a text without its entry. */
+export const textEntriesOf = <Entry extends { readonly text: string }>(
+  written: string | Entry | readonly Entry[] = [],
+): readonly (Partial<Entry> & { readonly text: string })[] =>
+  typeof written === 'string' ? [{ text: written } as Entry] : 'text' in written ? [written] : written
+
+/** The place of an entry of `textEntriesOf` in the lab file. */
+export const pathOfEntry = (written: unknown, path: DefinitionPath, index: number): DefinitionPath =>
+  Array.isArray(written) ? [...path, index] : path
+
+const resolveTruth = (truth: string, names: LabNames, path: DefinitionPath): Truth =>
+  truth === 'always' ? truth : parseConditionAtPath(truth, names, [...path, 'truth'])
+
 export const resolveTexts = (
-  texts: string | readonly TextDefinition[],
+  texts: string | TextDefinition | readonly TextDefinition[],
   names: LabNames,
   path: DefinitionPath,
 ): readonly ConditionalText[] =>
-  (typeof texts === 'string' ? [{ text: texts }] : texts).map(({ text, when, on, advises }: TextDefinition, index) => {
+  textEntriesOf<TextDefinition>(texts).map(({ text, when, truth, on, advises }, index) => {
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, piece] of splitPlaceholders(text).entries())
       if (position % 2 === 1) withLabErrorPath(path, () => parseMeasureExpression(withoutDurationUnit(piece), names))
-    const condition = when === undefined ? null : parseConditionAtPath(when, names, [...path, index, 'when'])
-    return { template: text, when: condition, ...(on && { on }), ...(advises && { advises }) }
+    const entryPath = pathOfEntry(texts, path, index)
+    return {
+      template: text,
+      when: when === undefined ? null : parseConditionAtPath(when, names, [...entryPath, 'when']),
+      ...(truth !== undefined && { truth: resolveTruth(truth, names, entryPath) }),
+      ...(on && { on }),
+      ...(advises && { advises }),
+    }
   })
 
 const resolveTips = (
@@ -203,6 +224,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   if (unknown !== undefined)
     throw new LabError([...path, 'needs'], `there is no knob "${unknown}"; ${formatSuggestion(unknown, knobs)}`)
   const tips = resolveTips(definition, context, path)
+  const [why] = textEntriesOf(definition.why)
   const goal: Goal = {
     id: definition.id,
     description: definition.say,
@@ -214,15 +236,16 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
         }),
     knobsThatMustChange: definition.needs ?? [],
     naiveAttemptsMustFail: definition.tradeoff ?? false,
-    successExplanation: definition.why ?? null,
+    successExplanation: why === undefined || why.when !== undefined ? null : why.text,
     parts,
     when:
       definition.when === undefined
         ? { type: 'all', of: parts.map(part => part.when) }
         : conditionOf(definition.when, 'when'),
     requiredSettings,
-    deadEnds: (definition.lost ?? []).map(({ when, ...explanation }, index) => ({
+    deadEnds: (definition.lost ?? []).map(({ when, truth, breaks: _, ...explanation }, index) => ({
       ...explanation,
+      ...(truth !== undefined && { truth: resolveTruth(truth, context.names, [...path, 'lost', index]) }),
       when: conditionOf(when, 'lost', index, 'when'),
     })),
     remarks: resolveTexts(definition.remarks ?? [], context.names, [...path, 'remarks']),

@@ -65,6 +65,20 @@ const conditionalText = z.strictObject({
 const textOrChoices = <Choice extends z.ZodType>(choice: Choice) =>
   z.union([text, z.array(choice).min(1)], { error: 'write a string, or a list of {text, when}' }).exactOptional()
 
+const TRUTH =
+  'With `you`: a condition that `lesson check` tests in every run that shows the text, or `always` if the text makes no claim about the run.'
+const truth = condition.exactOptional().describe(TRUTH)
+
+/** What a verdict says. */
+const sentences = <Sentence extends z.ZodType>(sentence: Sentence, plain: z.ZodString = text) =>
+  z
+    .union([plain, sentence, z.array(sentence).min(1)], {
+      error: 'write a string, {text, truth}, or a list of {text, when, truth}',
+    })
+    .exactOptional()
+
+const result = conditionalText.extend({ truth })
+
 const advises = z
   .boolean()
   .exactOptional()
@@ -104,8 +118,8 @@ const step = z.strictObject({
     .union([z.string(), z.number()])
     .exactOptional()
     .describe('The number that `say` names, as in "all 12 are sent". It is not repeated when `now` reaches it.'),
-  because: textOrChoices(cause).describe(BECAUSE),
-  harm: textOrChoices(conditionalText).describe(
+  because: sentences(cause.extend({ truth })).describe(BECAUSE),
+  harm: sentences(result).describe(
     'With `you`: the result of a case that breaks this step, in a few words: `Charged twice`. Of a list, the first entry that applies is shown.',
   ),
   column: text
@@ -116,24 +130,45 @@ const step = z.strictObject({
     ),
 })
 
-const losingConditions = z
-  .array(
-    z.strictObject({
-      when: condition.describe('Once this condition holds, the attempt has failed.'),
-      because: text.describe('Why, in a sentence for the learner.'),
-      advises,
-      underFaults: z
-        .union([z.literal(true), text])
-        .exactOptional()
-        .describe(
-          'For a goal with `anyRun`, the reason in an experiment: `true` if `because` holds under any fault, or a sentence that does.',
-        ),
-    }),
-  )
+const losingCondition = z.strictObject({
+  when: condition.describe('Once this condition holds, the attempt has failed.'),
+  because: text.describe('Why, in a sentence for the learner.'),
+  advises,
+  underFaults: z
+    .union([z.literal(true), text])
+    .exactOptional()
+    .describe(
+      'For a goal with `anyRun`, the reason in an experiment: `true` if `because` holds under any fault, or a sentence that does.',
+    ),
+})
+
+const breaks = z
+  .number()
+  .int()
+  .min(1)
   .exactOptional()
   .describe(
-    'Conditions under which the learner has lost and the run stops. Exceeding an upper limit on a count stops the run automatically, and needs no entry here.',
+    'With `you`: the number of the step that then counts as broken, from 1, although the run has stopped early.',
   )
+
+const LOST =
+  'Conditions under which the learner has lost and the run stops. Exceeding an upper limit on a count stops the run automatically, and needs no entry here.'
+
+const textOfWhy = text.max(150, 'keep it to two lines of the screen, 150 characters')
+
+const conditionOfCases = z
+  .union([condition, z.record(z.string().regex(/^[1-9]$/, 'name a case by its number, from 1'), condition)], {
+    error: 'write a condition, or one for each case that matters: {2: alice fail}',
+  })
+  .exactOptional()
+
+const why = z.strictObject({
+  text: textOfWhy.describe('The text.'),
+  when: conditionOfCases.describe(
+    'The condition under which it applies (default: always). It has to hold in every case, unless you name cases by their numbers: `{2: alice fail}`.',
+  ),
+  truth: conditionOfCases.describe(`${TRUTH} It can name cases, as \`when\` does.`),
+})
 
 const remarks = z
   .array(conditionalText.extend({ when: condition.describe('The condition under which it applies.') }))
@@ -190,7 +225,7 @@ const machine = {
     .max(5)
     .exactOptional()
     .describe('With `you`: how things may really stand. The learner begins in the first. Each is judged at its end.'),
-  passed: textOrChoices(conditionalText).describe(
+  passed: sentences(result).describe(
     'With `you`: the result of a case that has passed, in a few words: `Paid once`. Of a list, the first entry that applies is shown.',
   ),
   endsOn: z
@@ -260,12 +295,11 @@ export const goalSchema = z
       .length(3, 'a goal has three tips, each stronger than the one before')
       .exactOptional()
       .describe('Three tips, each stronger than the one before.'),
-    lost: losingConditions,
+    lost: z.array(losingCondition.extend({ truth, breaks })).exactOptional().describe(LOST),
     remarks,
-    why: text
-      .max(150, 'keep it to two lines of the screen, 150 characters')
-      .exactOptional()
-      .describe('Why that worked, shown once the goal is reached. It has to be true of every winning run.'),
+    why: sentences(why, textOfWhy).describe(
+      'Why that worked, shown once the goal is reached. It has to be true of every winning run. With `you`, it can be a list, of which the first entry that applies is shown.',
+    ),
     solution: z.union([z.string(), z.strictObject(run)]).describe('Commands that reach it, or a run that does.'),
     wrong: z
       .array(
@@ -308,7 +342,7 @@ export const puzzleSchema = z.strictObject({
     .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
     .exactOptional()
     .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
-  lost: losingConditions,
+  lost: z.array(losingCondition).exactOptional().describe(LOST),
   remarks,
   tips: z
     .array(tip)

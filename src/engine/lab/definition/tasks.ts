@@ -25,8 +25,12 @@ export interface FailureExplanation {
   readonly advises?: boolean
 }
 
+/** What has to hold in every run that shows a sentence. `always` is for one that makes no claim about the run. */
+export type Truth<Test = Condition> = Test | 'always'
+
 interface DeadEnd extends FailureExplanation {
   readonly when: Condition
+  readonly truth?: Truth
   /** The reason in an experiment, where `because` need not hold. True if it does. */
   readonly underFaults?: true | string
 }
@@ -68,6 +72,7 @@ export interface ConditionalText {
   readonly template: string
   /** Null means always. */
   readonly when: Condition | null
+  readonly truth?: Truth
   /** The names of the puzzle's scenarios to which it is limited. */
   readonly on?: readonly string[]
   /** Whether it says what to try next. */
@@ -90,6 +95,8 @@ export interface GoalPart {
   readonly causes?: readonly ConditionalText[]
   /** The result of a machine's case that has broken this part, in a few words. */
   readonly harms?: readonly ConditionalText[]
+  /** The conditions of the `lost` rules that say that they break this part. */
+  readonly brokenWhen?: readonly Condition[]
   /** The heading of the part's column in the table of tries. */
   readonly column: string | null
 }
@@ -112,6 +119,17 @@ export interface Fog {
   readonly hiddenSettings: readonly { readonly knob: string; readonly value: string }[]
 }
 
+/** By the index of a case. Null says nothing about that case. */
+export type ConditionsOfCases = readonly (Condition | null)[]
+
+/** An entry of `why`. It is about a whole routine, so its conditions are about all the cases. */
+export interface WinExplanation {
+  readonly text: string
+  /** Null means always. */
+  readonly when: ConditionsOfCases | null
+  readonly truth?: Truth<ConditionsOfCases>
+}
+
 /** The machine that the learner operates in order to reach a goal. */
 export interface OperatedMachine {
   readonly node: NodeId
@@ -130,6 +148,8 @@ export interface OperatedMachine {
   readonly discovery: string | null
   /** `passed` in a lab file: the result of a case that has passed, in a few words. */
   readonly successes: readonly ConditionalText[]
+  /** The first that applies is shown. */
+  readonly explanations: readonly WinExplanation[]
   /** The index of the case that a win shows. */
   readonly finalCase: number | null
 }
@@ -156,7 +176,7 @@ export interface Goal {
   readonly knobsThatMustChange: readonly string[]
   /** The naive attempts, which `lesson check` tries, press every key once or set every knob to its last value. */
   readonly naiveAttemptsMustFail: boolean
-  /** The text must fit every way of reaching the goal. */
+  /** The text must fit every way of reaching the goal. Null if there is none, as when a machine's depends on the routine. */
   readonly successExplanation: string | null
   /** Conditions that end the attempt as a failure. */
   readonly deadEnds: readonly DeadEnd[]

@@ -4,9 +4,22 @@ import { msToUs } from '../../kernel/time.ts'
 import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LabDefinition } from '../definition/lab-schema.ts'
-import { type RunDefinitionContext, resolveRunDefinition, resolveTexts } from '../definition/resolve-tasks.ts'
+import {
+  textEntriesOf,
+  parseConditionAtPath,
+  pathOfEntry,
+  type RunDefinitionContext,
+  resolveRunDefinition,
+  resolveTexts,
+} from '../definition/resolve-tasks.ts'
 import type { GoalDefinition } from '../definition/task-schema.ts'
-import type { Goal, MachineCase, ResolvedRunDefinition } from '../definition/tasks.ts'
+import type {
+  ConditionsOfCases,
+  Goal,
+  MachineCase,
+  ResolvedRunDefinition,
+  WinExplanation,
+} from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { formatScript, parseScript } from '../language/script-text.ts'
 import { resolveFog } from './resolve-fog.ts'
@@ -32,6 +45,22 @@ const isList = (choices: GoalDefinition['choices']): choices is readonly string[
 export const labelsOfChoices = ({ choices = [] }: GoalDefinition): ReadonlyMap<string, string | null> =>
   new Map(isList(choices) ? choices.map(choice => [choice, null]) : Object.entries(choices))
 
+const rejectSentencesOfMachine = ({ steps = [], lost = [], why }: GoalDefinition, path: DefinitionPath): void => {
+  const reject = (subPath: DefinitionPath, what: string): never => {
+    throw new LabError([...path, ...subPath], `only a goal with "you" ${what}.`)
+  }
+  const untested = 'tests a "truth" here; remove it'
+  if (typeof why === 'object') reject(['why'], 'can have conditions for its "why"; write a single text')
+  for (const [index, { truth, breaks }] of lost.entries()) {
+    if (truth !== undefined) reject(['lost', index, 'truth'], untested)
+    if (breaks !== undefined) reject(['lost', index, 'breaks'], 'needs "breaks"; remove it')
+  }
+  for (const [index, { harm, because }] of steps.entries()) {
+    if (harm !== undefined) reject(['steps', index, 'harm'], 'shows a "harm"; remove it')
+    if (textEntriesOf(because).some(({ truth }) => truth !== undefined)) reject(['steps', index, 'because'], untested)
+  }
+}
+
 const validateFields = (definition: GoalDefinition, path: DefinitionPath): void => {
   const has = (field: keyof GoalDefinition): boolean => definition[field] !== undefined
   const stray = (has('you') ? FIELDS_OF_OTHER_GOALS : FIELDS_OF_MACHINE).find(has)
@@ -42,9 +71,7 @@ const validateFields = (definition: GoalDefinition, path: DefinitionPath): void 
         ? `a goal with "you" cannot have "${stray}"; remove it.`
         : `"${stray}" belongs to a machine that the learner operates; name that machine with "you".`,
     )
-  const harmful = has('you') ? -1 : (definition.steps ?? []).findIndex(({ harm }) => harm !== undefined)
-  if (harmful >= 0)
-    throw new LabError([...path, 'steps', harmful, 'harm'], 'only a goal with "you" shows a "harm"; remove it.')
+  if (!has('you')) rejectSentencesOfMachine(definition, path)
   const missing = has('you') ? REQUIRED_FIELDS.find(field => !has(field)) : undefined
   if (missing !== undefined) throw new LabError([...path, 'you'], `a goal with "you" also needs "${missing}"; add it.`)
   if (definition.dilemma && (has('lost') || definition.steps!.length < 2))
@@ -76,6 +103,48 @@ const resolveCases = (
   })
 }
 
+const resolveExplanations = (
+  { why }: GoalDefinition,
+  cases: readonly MachineCase[],
+  { names }: Context,
+  path: DefinitionPath,
+): readonly WinExplanation[] =>
+  textEntriesOf(why).map(({ text, when, truth }, index) => {
+    const resolve = (written: NonNullable<typeof when>, field: string): ConditionsOfCases => {
+      const fieldPath = [...pathOfEntry(why, [...path, 'why'], index), field]
+      if (typeof written === 'string') return cases.map(() => parseConditionAtPath(written, names, fieldPath))
+      const missing = Object.keys(written).find(number => Number(number) > cases.length)
+      if (missing !== undefined)
+        throw new LabError(fieldPath, `there is no case ${missing}; write a number up to ${cases.length}.`)
+      return cases.map((_, at) => {
+        const own = written[at + 1]
+        return own === undefined ? null : parseConditionAtPath(own, names, fieldPath)
+      })
+    }
+    return {
+      text,
+      when: when === undefined ? null : resolve(when, 'when'),
+      ...(truth !== undefined && { truth: truth === 'always' ? truth : resolve(truth, 'truth') }),
+    }
+  })
+
+const withRulesThatBreak = (
+  { parts, deadEnds }: Goal,
+  { lost = [] }: GoalDefinition,
+  path: DefinitionPath,
+): Goal['parts'] => {
+  const stray = lost.findIndex(({ breaks = 1 }) => breaks > parts.length)
+  if (stray >= 0)
+    throw new LabError(
+      [...path, 'lost', stray, 'breaks'],
+      `there is no step ${lost[stray]!.breaks}; write a number up to ${parts.length}.`,
+    )
+  return parts.map((part, step) => ({
+    ...part,
+    brokenWhen: deadEnds.filter((_, index) => lost[index]!.breaks === step + 1).map(({ when }) => when),
+  }))
+}
+
 /**
  * Adds the machine of a goal with `you`. Its solution and wrong attempts have only choices in the lab file, and become
  * runs of the first case.
@@ -99,6 +168,7 @@ const withOperatedMachine = (goal: Goal, definition: GoalDefinition, context: Co
   }
   return {
     ...goal,
+    parts: withRulesThatBreak(goal, definition, path),
     solution: inFirstCase(goal.solution, 'solution'),
     wrongAttempts: goal.wrongAttempts.map((wrong, index) => ({ ...wrong, ...inFirstCase(wrong, 'wrong', index) })),
     machine: {
@@ -111,6 +181,7 @@ const withOperatedMachine = (goal: Goal, definition: GoalDefinition, context: Co
       isDilemma: dilemma !== false,
       discovery: typeof dilemma === 'string' ? dilemma : null,
       successes: resolveTexts(passed, context.names, [...path, 'passed']),
+      explanations: resolveExplanations(definition, cases, context, path),
       finalCase: endsOn === undefined ? null : endsOn - 1,
     },
   }

@@ -59,7 +59,7 @@ export const operatorAfterEvent = (operator: Operator, { cause, effects, atUs }:
   return isAtMachine && !operator.isSleeping ? { ...operator, lookUs: atUs } : operator
 }
 
-const ruleFor = (now: Situation, routine: readonly Rule[]): Rule | undefined => {
+export const ruleFor = (now: Situation, routine: readonly Rule[]): Rule | undefined => {
   const isPossible = ({ choice }: Rule): boolean => now.choices.includes(choice)
   const known = routine.find(rule => rule.situation !== null && isCoveredBy(now, rule.situation) && isPossible(rule))
   const next = routine.find(({ situation }) => situation === null)

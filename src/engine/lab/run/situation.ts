@@ -65,11 +65,12 @@ export const situationOf = (machine: OperatedMachine, run: RunAtMoment): Situati
   return { id: `${fnv1a32(JSON.stringify(rows)).toString(36)}-${bits}`, rows, choices, subject }
 }
 
+/** Whether only the possible choices can differ from those of the situation `earlier`. */
+export const hasRowsOf = ({ id }: Situation, earlier: string): boolean => id.split('-')[0] === earlier.split('-')[0]
+
 /** Whether a choice in the situation `earlier` was also made for this one, which differs at most by fewer choices. */
-export const isCoveredBy = ({ id }: Situation, earlier: string): boolean => {
-  const [[rows, bits], [earlierRows, earlierBits]] = [id.split('-'), earlier.split('-')]
-  return rows === earlierRows && (Number(bits) & ~Number(earlierBits)) === 0
-}
+export const isCoveredBy = (now: Situation, earlier: string): boolean =>
+  hasRowsOf(now, earlier) && (Number(now.id.split('-')[1]) & ~Number(earlier.split('-')[1])) === 0
 
 export const labelOfChoice = (
   { node, labels }: OperatedMachine,

@@ -3,19 +3,8 @@ import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import type { MachineGoal, WrongAttempt } from '../definition/tasks.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
-import {
-  choicesIn,
-  everyTrial,
-  openSituationOf,
-  reachGoal,
-  resultOf,
-  startTrial,
-  type Trial,
-  trialsAfterChoices,
-  trialsOfSolution,
-} from './trial.ts'
-
-const formatChoices = ({ routine }: Trial): string => routine.map(({ choice }) => `choose(${choice})`).join(' ')
+import { type EveryRoutine, everyRoutineOf, formatChoices, hasWon } from './every-routine.ts'
+import { choicesIn, openSituationOf, reachGoal, resultOf, startTrial, type Trial, trialsAfterChoices } from './trial.ts'
 
 /** Null if the choices lead to a verdict. */
 const whyUnfinished = (trial: Trial): string | null => {
@@ -23,7 +12,7 @@ const whyUnfinished = (trial: Trial): string | null => {
   if (situation === null) return null
   const rows = situation.rows.map(({ heading, text }) => `${heading}: ${text}`).join('; ')
   const where = `in the case "${trial.goal.machine.cases[trial.caseIndex]!.description}" (${rows})`
-  return `after "${formatChoices(trial)}", the machine asks ${where}; go on with ${joinWithOr(situation.choices)}.`
+  return `after "${formatChoices(trial.routine)}", the machine asks ${where}; go on with ${joinWithOr(situation.choices)}.`
 }
 
 const whySolutionFails = (start: Trial): string | null => {
@@ -35,7 +24,8 @@ const whySolutionFails = (start: Trial): string | null => {
   if (goal.machine.isDilemma)
     return reachGoal(goal, trials) ? null : 'write one routine for each step of the dilemma, one after the other.'
   const { kind, session } = resultOf(first)
-  if (kind === 'passed') return second ? `it has its verdict after "${formatChoices(first)}"; remove the rest.` : null
+  if (kind === 'passed')
+    return second ? `it has its verdict after "${formatChoices(first.routine)}"; remove the rest.` : null
   const why = explainUnmetCondition(goal.when, session) || 'a "lost" rule holds'
   return `in the case "${goal.machine.cases[first.caseIndex]!.description}", ${why}. Correct the solution, or the goal.`
 }
@@ -48,36 +38,17 @@ const whyNotWrong = (start: Trial, attempt: WrongAttempt): string | null => {
   return whyUnfinished(trial) ?? (unmet ? `in the case that fails, ${unmet}; correct the reason and its truth.` : null)
 }
 
-/** How many positions are searched for a routine that solves a dilemma. */
-const MAX_DILEMMA_POSITIONS = 2000
-
-const whyNoDilemma = (start: Trial): string | null => {
-  let count = 0
-  for (const trial of everyTrial(start)) {
-    if (resultOf(trial).kind === 'passed')
-      return `"${formatChoices(trial)}" passes every case. Add a case in which it fails, or remove "dilemma".`
-    if (++count > MAX_DILEMMA_POSITIONS)
-      return 'there are too many routines to try them all. Offer fewer choices, or show fewer facts.'
-  }
-  return null
+const whyNoDilemma = ({ routines, isComplete }: EveryRoutine): string | null => {
+  const winner = routines.find(hasWon)
+  if (winner)
+    return `"${formatChoices(winner.routine)}" passes every case. Add a case in which it fails, or remove "dilemma".`
+  return isComplete ? null : 'there are too many routines to try them all. Offer fewer choices, or show fewer facts.'
 }
 
-const MAX_POSITIONS_FOR_ROWS = 50
-
 /** A misspelt fact would only hide its row. */
-const hiddenRowOf = (start: Trial): string | undefined => {
-  const hidden = new Set(start.goal.machine.knows.map(({ heading }) => heading))
-  const see = (trial: Trial | null): void => {
-    for (const { heading } of (trial && openSituationOf(trial)?.rows) ?? []) hidden.delete(heading)
-    if (trial?.previous) see(trial.previous)
-  }
-  trialsOfSolution(start.lab, start.goal).forEach(see)
-  let count = 0
-  for (const trial of everyTrial(start)) {
-    if (hidden.size === 0 || ++count > MAX_POSITIONS_FOR_ROWS) break
-    see(trial)
-  }
-  return [...hidden][0]
+const hiddenRowOf = ({ machine }: MachineGoal, { routines }: EveryRoutine): string | undefined => {
+  const shown = new Set(routines.flatMap(({ situation }) => situation?.rows ?? []).map(({ heading }) => heading))
+  return machine.knows.find(({ heading }) => !shown.has(heading))?.heading
 }
 
 const describeFacts = (start: Trial): string => {
@@ -95,13 +66,14 @@ export const routineErrors = (lab: Lab, goal: MachineGoal, path: DefinitionPath)
       'the learner has nothing to decide',
       'in the first case, two of these must be possible at some moment. Some come up only if another is offered too, so begin with all that the protocol has.',
     )
-  const hidden = hiddenRowOf(start)
+  const played = everyRoutineOf(lab, goal)
+  const hidden = hiddenRowOf(goal, played)
   return [
     ...errorAt(['knows', hidden ?? ''], 'this row never shows', hidden === undefined ? null : describeFacts(start)),
     ...errorAt(['solution'], `the solution does not reach the goal ${goal.id}`, whySolutionFails(start)),
     ...goal.wrongAttempts.flatMap((attempt, index) =>
       errorAt(['wrong', index], 'this is no wrong attempt', whyNotWrong(start, attempt)),
     ),
-    ...errorAt(['dilemma'], 'this may be no dilemma', goal.machine.isDilemma ? whyNoDilemma(start) : null),
+    ...errorAt(['dilemma'], 'this may be no dilemma', goal.machine.isDilemma ? whyNoDilemma(played) : null),
   ]
 }

@@ -45,16 +45,21 @@ export const runOfCase = ({ run }: MachineCase, routine: readonly Rule[]): Resol
   commands: [...run.commands, ...routine.map(asCommand)],
 })
 
+export const isLost = ({ deadEnds }: MachineGoal, run: RunView): boolean =>
+  run.operator !== null && deadEnds.some(({ when }) => conditionHolds(when, run))
+
 /** A case is judged at its end, because a step that holds now may still be broken. */
+export const standingOfCase = (goal: MachineGoal, run: RunView): CaseResult['kind'] => {
+  if (isLost(goal, run)) return 'failed'
+  if (!run.ended) return 'asks'
+  return conditionHolds(goal.when, run) ? 'passed' : 'failed'
+}
+
 function* playOn(goal: MachineGoal, from: LabSession): Sliced<CaseResult> {
-  const isLost = (run: RunView): boolean =>
-    run.operator !== null && goal.deadEnds.some(({ when }) => conditionHolds(when, run))
   const session = yield* from.advanceInSlices(from.untilUs!, {
-    isAt: (_, run) => Boolean(run.operator?.undecided) || isLost(run),
+    isAt: (_, run) => Boolean(run.operator?.undecided) || isLost(goal, run),
   })
-  if (isLost(session)) return { kind: 'failed', session }
-  if (!session.ended) return { kind: 'asks', session }
-  return { kind: conditionHolds(goal.when, session) ? 'passed' : 'failed', session }
+  return { kind: standingOfCase(goal, session), session }
 }
 
 export const tryCase = (
@@ -104,9 +109,13 @@ export const labelsOfRoutine = (trial: Trial): readonly string[] =>
 export const firstTrialOf = (trial: Trial): Trial => (trial.previous === null ? trial : firstTrialOf(trial.previous))
 
 /** A case that is lost stops early, when a step that wants something to happen may simply not be due yet. */
-export const breaksStep = ({ kind, session }: CaseResult, { when }: GoalPart): boolean =>
+export const breaksStep = (
+  { kind, session }: { readonly kind: CaseResult['kind']; readonly session: RunView },
+  { when, brokenWhen = [] }: GoalPart,
+): boolean =>
   kind === 'failed' &&
-  (session.ended || when.type === 'not' ? !conditionHolds(when, session) : isPermanentlyFalse(when, session))
+  (brokenWhen.some(rule => conditionHolds(rule, session)) ||
+    (session.ended || when.type === 'not' ? !conditionHolds(when, session) : isPermanentlyFalse(when, session)))
 
 /** True if the step holds at the end of every case, false if it does not in one, and undefined if that is not known. */
 export const isStepKept = ({ results, goal }: Trial, step: GoalPart): boolean | undefined => {

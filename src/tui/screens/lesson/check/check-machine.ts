@@ -1,15 +1,14 @@
 import type { Page } from '../../../../course/lesson/page.ts'
 import { runOfTrial } from '../../../../course/play/machine-run.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
-import { groupBy } from '../../../../engine/kernel/group-by.ts'
 import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
-import { openSituationOf, resultOf, type Trial, trialsOfSolution, tryCase } from '../../../../engine/lab/tasks/trial.ts'
+import { openSituationOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
 import { lineWidth, plainText } from '../../../terminal/line.ts'
 import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { pageStageOf } from '../page-run.ts'
-import { layOutPageStage, planStage } from '../page-stage.ts'
+import { planStage } from '../page-stage.ts'
 import { routineOfPage } from '../tasks/kinds.ts'
 import { numberedControls } from '../tasks/routine-lines.ts'
 import { type RoutineState, taskAtTrial } from '../tasks/routine-state.ts'
@@ -38,27 +37,6 @@ const stateAt = (state: RoutineState, trial: Trial): RoutineState => ({
 
 const withEarlier = (trial: Trial): readonly Trial[] => [...(trial.previous ? withEarlier(trial.previous) : []), trial]
 
-/** The cases in which the machine has taken the same steps and shows the same rows must have the same picture. */
-const hasLeak = (state: RoutineState, trial: Trial): boolean => {
-  const { cases, node } = trial.goal.machine
-  const results = cases.map(one => tryCase(trial, one))
-  const asking = results.map((_, caseIndex) => ({ ...trial, results, caseIndex })).filter(openSituationOf)
-  const alike = groupBy(
-    asking,
-    one => `${openSituationOf(one)!.id} ${resultOf(one).session.world.nodes[node]?.byHand?.taken}`,
-  )
-  // Each is drawn as the only case, because the stage would otherwise show its number.
-  const pictureOf = (one: Trial): string =>
-    `${layOutPageStage(
-      pageStageOf(stateAt(state, { ...one, results: [resultOf(one)], caseIndex: 0 })),
-      layout,
-      PLAIN_THEME,
-    )
-      .draw(0)
-      .map(plainText)}`
-  return [...alike.values()].some(group => new Set(group.map(pictureOf)).size > 1)
-}
-
 /** What is wrong with a page on which the learner operates a machine, along the way of its solution. */
 export const findMachineProblems = (page: LessonState): readonly Problem[] => {
   const { lab } = page
@@ -74,7 +52,6 @@ export const findMachineProblems = (page: LessonState): readonly Problem[] => {
     .flatMap(trial => numberedControls(stateAt(state, trial), PLAIN_THEME))
     .find(({ text }) => lineWidth(text) > LABEL_COLUMNS)
   const isTooTall = deciding.some(trial => planStage(pageStageOf(stateAt(state, trial)), layout).controls !== 'rows')
-  const leaks = task.goal.machine.picture !== null && deciding.some(trial => hasLeak(state, trial))
   return [
     tooLong && {
       problem: `"${plainText(tooLong.text)}" is longer than the ${LABEL_COLUMNS} columns of a choice or a case; shorten it`,
@@ -83,10 +60,6 @@ export const findMachineProblems = (page: LessonState): readonly Problem[] => {
     isTooTall && {
       problem: 'the picture, the rows and the choices do not fit a terminal of 80x24; show fewer',
       labPath: [...path, 'knows'],
-    },
-    leaks && {
-      problem: 'this panel differs between cases that look the same to the machine; draw only what it knows',
-      labPath: [...path, 'picture'],
     },
   ].flatMap(problem => problem || [])
 }

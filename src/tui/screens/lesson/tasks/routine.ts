@@ -7,7 +7,7 @@ import { isWait } from '../../../../engine/lab/run/situation.ts'
 import { firstTrialOf, resultOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
 import { jumpToStop, playStageRun, showResult } from '../../../../engine/player/playback.ts'
 import { isPlaying } from '../../../../engine/player/playback-state.ts'
-import { keptStepsOf, numberedChoicesOf, verdictOnCase } from '../../../../engine/player/routine-verdict.ts'
+import { keptStepsOf, numberedChoicesOf, verdictOnCase, whyOfTrial } from '../../../../engine/player/routine-verdict.ts'
 import type { Verdict } from '../../../../engine/player/verdict.ts'
 import { ARROWS, DIGITS, stepOf, UP_DOWN } from '../../../widgets/key-names.ts'
 import { type KeyTable, within } from '../../../widgets/screen/key-table.ts'
@@ -68,7 +68,7 @@ const verdictOn = (task: OpenedRoutineTask): Verdict | null => {
   const verdict = verdictOnCase(trial, task.shownCase)
   if (hasFoundDilemma(task)) {
     const reason = verdict.kind === 'lost' ? verdict.text : ''
-    return { kind: 'solved', text: `${reason} ${goal.successExplanation ?? ''}`.trim() }
+    return { kind: 'solved', text: `${reason} ${whyOfTrial(trial)}`.trim() }
   }
   if (verdict.kind !== 'lost') return verdict
   if (!goal.machine.isDilemma) return { ...verdict, text: `${verdict.text} Press u to go back, or ! to start again.` }

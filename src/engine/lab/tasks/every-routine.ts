@@ -1,0 +1,153 @@
+// Plays every routine that a page allows. A routine is a path through the decisions of all cases, so there are far more
+// routines than runs. Each case therefore keeps a tree of its runs, and a routine only walks down these trees.
+
+import { memoizeLast } from '../../kernel/memoize-last.ts'
+import type { Lab } from '../definition/lab.ts'
+import { findingsMentionedIn } from '../definition/needed-findings.ts'
+import { deadlinesIn, deadlinesOfCommands } from '../definition/resolve-deadlines.ts'
+import type { MachineGoal } from '../definition/tasks.ts'
+import type { Condition } from '../language/condition.ts'
+import { operatorAfterNewRule, type Rule, ruleFor } from '../run/operator.ts'
+import { copyRun, type RunState } from '../run/run-state.ts'
+import { RunView } from '../run/run-view.ts'
+import { hasRowsOf, type Situation } from '../run/situation.ts'
+import { createRun } from '../runner/create-run.ts'
+import { advanceRunByOneEvent, letTimePassUntil } from '../runner/scheduler.ts'
+import { type CaseResult, choicesIn, isLost, standingOfCase } from './trial.ts'
+
+/** How many routines are played, the unfinished ones included. */
+export const MAX_ROUTINES = 2000
+
+/** A case, as far as some routine gets in it. */
+export interface CaseRun {
+  readonly kind: CaseResult['kind']
+  readonly caseIndex: number
+  readonly session: RunView
+  /** The rule that the case used for each situation, in the order in which it first met them. */
+  readonly decisions: readonly Rule[]
+  readonly state: RunState
+  /** By the rules that lead on from here. */
+  readonly sequels: Map<string, CaseRun>
+}
+
+export interface PlayedRoutine {
+  readonly routine: readonly Rule[]
+  /** For each case. */
+  readonly runs: readonly CaseRun[]
+  /** What the learner has to decide next. Null once there is a verdict. */
+  readonly situation: Situation | null
+}
+
+export const hasWon = ({ runs }: PlayedRoutine): boolean => runs.every(({ kind }) => kind === 'passed')
+
+export const formatChoices = (rules: readonly Rule[]): string =>
+  rules.map(({ choice }) => `choose(${choice})`).join(' ')
+
+const conditionsOf = ({ when, deadEnds, parts, machine }: MachineGoal): readonly Condition[] =>
+  [
+    { when, truth: null },
+    ...deadEnds,
+    ...parts.flatMap(({ causes = [], harms = [] }) => [...causes, ...harms]),
+    ...machine.successes,
+    ...machine.explanations,
+  ]
+    .flatMap(({ when, truth }) => [when, truth].flat())
+    .filter(one => typeof one === 'object' && one !== null)
+
+const playOn = (goal: MachineGoal, state: RunState): Pick<CaseRun, 'kind' | 'session' | 'state' | 'sequels'> => {
+  const untilUs = state.constants.untilUs!
+  while (!state.ended) {
+    if (advanceRunByOneEvent(state, untilUs) === undefined) letTimePassUntil(state, untilUs)
+    else if (state.operator?.undecided || isLost(goal, new RunView(state))) break
+  }
+  const session = new RunView(state)
+  return { kind: standingOfCase(goal, session), session, state, sequels: new Map() }
+}
+
+/** The runs watch only what the goal's conditions need. */
+export const startCases = (lab: Lab, goal: MachineGoal): readonly CaseRun[] => {
+  const conditions = conditionsOf(goal)
+  const ofCommands = deadlinesOfCommands([lab.script, ...lab.keys.map(({ commands }) => commands)].flat())
+  const plainLab = { ...lab, deadlines: new Map([...ofCommands, ...conditions.flatMap(deadlinesIn)]) }
+  const options = { findings: findingsMentionedIn(...conditions), tracksGoalsAndLinearizability: false }
+  return goal.machine.cases.map(({ run }, caseIndex) => ({
+    ...playOn(goal, createRun(plainLab, run, options)),
+    caseIndex,
+    decisions: [],
+  }))
+}
+
+/** Plays a case on until it is over, or meets a situation for which the routine has no rule. */
+export const followRoutine = (goal: MachineGoal, run: CaseRun, routine: readonly Rule[]): CaseRun => {
+  if (run.kind !== 'asks') return run
+  const operator = run.state.operator!
+  const situation = operator.undecided!
+  const decision = ruleFor(situation, routine)
+  if (decision === undefined) return run
+  // The run follows its rules by itself from now on. Of those with these rows the earliest counts, so it needs them all.
+  const rules = routine.filter(rule => hasRowsOf(situation, rule.situation!))
+  const sequel = run.sequels.getOrInsertComputed(JSON.stringify(rules), () => {
+    const state = copyRun(run.state)
+    state.routine = [...state.routine, ...rules]
+    state.operator = operatorAfterNewRule(operator, state.world.nowUs)
+    const decisions = [...run.decisions, { ...decision, situation: situation.id }]
+    return { ...playOn(goal, state), caseIndex: run.caseIndex, decisions }
+  })
+  return followRoutine(goal, sequel, routine)
+}
+
+/** The learner meets the cases in order. A failure ends that, except in a dilemma, where the other steps still count. */
+const played = (goal: MachineGoal, routine: readonly Rule[], from: readonly CaseRun[]): PlayedRoutine => {
+  const runs = from.map(run => followRoutine(goal, run, routine))
+  const open = runs.find(({ kind }) => (goal.machine.isDilemma ? kind === 'asks' : kind !== 'passed'))
+  return { routine, runs, situation: open?.kind === 'asks' ? open.session.operator!.undecided : null }
+}
+
+const afterChoice = (goal: MachineGoal, { routine, runs, situation }: PlayedRoutine, choice: string): PlayedRoutine =>
+  played(goal, [...routine, { verb: 'choose', choice, situation: situation!.id }], runs)
+
+/** Starts again after each verdict, as the solution of a dilemma needs, and stops at a choice that is not offered. */
+const alongChoices = (
+  goal: MachineGoal,
+  start: PlayedRoutine,
+  [choice, ...rest]: readonly string[],
+  from = start,
+): readonly PlayedRoutine[] => {
+  if (choice === undefined || !from.situation?.choices.includes(choice)) return []
+  const next = afterChoice(goal, from, choice)
+  return [next, ...alongChoices(goal, start, rest, next.situation ? next : start)]
+}
+
+export interface EveryRoutine {
+  /** The shortest first, beginning with the empty one. */
+  readonly routines: readonly PlayedRoutine[]
+  /** Every run that they have come to, once. */
+  readonly runs: readonly CaseRun[]
+  /** False if the page allows more than `MAX_ROUTINES`. The author's own attempts are then played as well. */
+  readonly isComplete: boolean
+}
+
+export const playEveryRoutine = (lab: Lab, goal: MachineGoal): EveryRoutine => {
+  const start = played(goal, [], startCases(lab, goal))
+  const routines = [start]
+  let isComplete = true
+  for (const one of routines)
+    for (const choice of one.situation?.choices ?? []) {
+      isComplete &&= routines.length < MAX_ROUTINES
+      if (isComplete) routines.push(afterChoice(goal, one, choice))
+    }
+  if (!isComplete) {
+    const attempts = [goal.solution, ...goal.wrongAttempts].flatMap(run => alongChoices(goal, start, choicesIn(run)))
+    const known = new Set(routines.map(({ routine }) => formatChoices(routine)))
+    routines.push(...attempts.filter(({ routine }) => !known.has(formatChoices(routine))))
+  }
+  const withSequels = (run: CaseRun): readonly CaseRun[] => [run, ...[...run.sequels.values()].flatMap(withSequels)]
+  const runs = Map.groupBy(
+    start.runs.flatMap(withSequels).toSorted((a, b) => a.decisions.length - b.decisions.length),
+    ({ caseIndex, decisions, kind }) => JSON.stringify([caseIndex, kind, decisions]),
+  )
+  return { routines, runs: [...runs.values()].map(([first]) => first!), isComplete }
+}
+
+/** Several checks of a goal ask for it in turn. */
+export const everyRoutineOf = memoizeLast(playEveryRoutine)

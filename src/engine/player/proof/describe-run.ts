@@ -1,0 +1,6 @@
+import type { MachineGoal } from '../../lab/definition/tasks.ts'
+import { type CaseRun, formatChoices } from '../../lab/tasks/every-routine.ts'
+
+/** Names only the choices that this case has used. */
+export const describeRun = ({ machine }: MachineGoal, { caseIndex, decisions }: CaseRun): string =>
+  `in the case "${machine.cases[caseIndex]!.description}"${decisions.length > 0 ? ` after "${formatChoices(decisions)}"` : ''}`

@@ -1,0 +1,19 @@
+import type { Lab } from '../../lab/definition/lab.ts'
+import { LabError } from '../../lab/definition/lab-error.ts'
+import type { MachineGoal } from '../../lab/definition/tasks.ts'
+import { everyRoutineOf } from '../../lab/tasks/every-routine.ts'
+import { gameErrors } from './game-errors.ts'
+import { pictureErrors } from './picture-errors.ts'
+import { sentenceErrors } from './sentence-errors.ts'
+
+/** What is wrong with a goal under some routine. `panels` are those that its page draws while the learner chooses. */
+export const proveVerdicts = (lab: Lab, goal: MachineGoal, panels: readonly string[]): readonly LabError[] => {
+  const played = everyRoutineOf(lab, goal)
+  // `routineErrors` says that the learner has nothing to decide, and all else would follow from that.
+  if (played.routines.length === 1) return []
+  return [
+    ...gameErrors(goal, played),
+    ...sentenceErrors(goal, played),
+    ...pictureErrors(lab, goal, played, panels),
+  ].map(({ path, message }) => new LabError(['goals', lab.goals.indexOf(goal), ...path], message))
+}
