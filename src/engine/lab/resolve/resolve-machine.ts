@@ -5,12 +5,12 @@ import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LabDefinition } from '../definition/lab-schema.ts'
 import {
-  textEntriesOf,
   parseConditionAtPath,
   pathOfEntry,
   type RunDefinitionContext,
   resolveRunDefinition,
   resolveTexts,
+  textEntriesOf,
 } from '../definition/resolve-tasks.ts'
 import type { GoalDefinition } from '../definition/task-schema.ts'
 import type {
