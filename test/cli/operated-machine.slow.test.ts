@@ -69,7 +69,7 @@ describe('lesson check on an operated machine', () => {
   it('refuses a picture that tells the cases apart', async () => {
     const lab = WORKER_LAB.replace('goals:', LEAKING_PANEL).replace('you: w1', 'you: w1\n    picture: leak')
     const { text } = await check(lab.replace('- say: no crash', '- { say: no crash, do: "crash(bob)@105" }'))
-    expect(text).toContain('this panel differs between cases that look the same to the machine')
+    expect(text).toContain('the panel leak differs between cases that look the same to the machine')
   })
 
   it('refuses a page that starts a run of its own', async () => {

@@ -288,7 +288,9 @@ goals:
         because: Rome already had the pan, so it saved a cart with both items.
   - id: two-carts
     say: Store the right cart
-    why: A timestamp says when a cart was saved, but not what its writer had seen.
+    why:
+      text: A timestamp says when a cart was saved, but not what its writer had seen.
+      truth: always
     you: rome
     dilemma: true
     knobs: { data: stamped }

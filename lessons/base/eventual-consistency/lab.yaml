@@ -237,7 +237,9 @@ predictions:
 goals:
   - id: catch-up
     say: Catch up, whatever is lost
-    why: You cannot tell whether you have missed a write, or who can be reached. So you keep asking everybody in turn.
+    why:
+      text: You cannot tell whether you have missed a write, or who can be reached. So you keep asking everybody in turn.
+      truth: not ever (n5 shows step=skip-sync) and ever (n5 shows step="sync n1") and ever (n5 shows step="sync n2") and ever (n5 shows step="sync n3") and ever (n5 shows step="sync n4")
     you: n5
     knobs: { spread: sydney-asks }
     start: w@9000 drop(replicate to n5)@9001
@@ -260,10 +262,15 @@ goals:
         because:
           - when: ever (n5 shows step=skip-sync)
             text: Alice wrote after you had stopped asking. Her copy was lost, and nobody sends it again.
-          - { when: n5 reaches n1, text: "Only the link to Berlin worked, and Berlin is not in your loop." }
-          - { when: n5 reaches n2, text: "Only the link to London worked, and London is not in your loop." }
-          - { when: n5 reaches n3, text: "Only the link to Oslo worked, and Oslo is not in your loop." }
-          - { when: n5 reaches n4, text: "Only the link to Tokyo worked, and Tokyo is not in your loop." }
+            truth: n5 shows step=skip-sync before 9000
+          - when: n5 reaches n1
+            text: Only the link to Berlin worked, and Berlin is not in your loop.
+          - when: n5 reaches n2
+            text: Only the link to London worked, and London is not in your loop.
+          - when: n5 reaches n3
+            text: Only the link to Oslo worked, and Oslo is not in your loop.
+          - when: n5 reaches n4
+            text: Only the link to Tokyo worked, and Tokyo is not in your loop.
     tips:
       - If nobody has news now, can you be sure that nobody will?
       - Any of the four may be the only one that you can reach, and Alice may write at any time.

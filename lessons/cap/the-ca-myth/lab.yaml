@@ -254,7 +254,9 @@ goals:
         because: A covers only requests that reach a replica. And Alice got no OK for 8:00, so 9:00 is not stale.
   - id: two-worlds
     say: Try to keep C and A
-    why: You can answer, or you can avoid stale answers, but not both.
+    why:
+      text: You can answer, or you can avoid stale answers, but not both.
+      truth: always
     you: n3
     fog: { except: [cuts] }
     dilemma: true
@@ -280,11 +282,14 @@ goals:
           - when: ever (n3 shows step=forward)
             text: Your question never reached Mainland, so asking told you nothing. Your 9:00 was stale.
           - text: Alice had her OK for 8:00, and you could not know it. Your 9:00 was stale.
+            truth: alice.write ok and bob.read ok =9
       - say: Bob gets a time (A)
         when: bob.read ok
         because:
-          - { when: bob.read fail, text: "An error is never stale, but it does not tell Bob when the ferry leaves." }
+          - when: bob.read fail
+            text: An error is never stale, but it does not tell Bob when the ferry leaves.
           - text: Nothing gets through a cut cable, however long you wait. Bob gave up.
+            truth: bob.read unknown
     tips:
       - Is there anything that you could see in one case, but not in the other?
       - One choice keeps only A, and another only C. Try both.

@@ -196,7 +196,9 @@ predictions:
 goals:
   - id: block-and-test
     say: Sell, and get reviews back
-    why: One call was enough to test the reviews, and it put only one worker at risk.
+    why:
+      text: One call was enough to test the reviews, and it put only one worker at risk.
+      truth: ever (shop shows step=half-open)
     you: shop
     knobs: { breaker: "on", reviews: hung }
     picture: pool
@@ -218,9 +220,11 @@ goals:
           - when: not ever (shop shows breaker="test answered")
             text: The reviews were repaired, but only a call could have told you so.
           - text: The reviews were well again, but you still held back calls to them.
+            truth: not knob reviews=hung and not shop shows "circuit reviews"=closed
     lost:
       - when: shop shows "waits for reviews"=4 and measure operations of buyers >= 8
         because: The reviews still hung, so your new calls tied up all four workers.
+        truth: knob reviews=hung
     tips:
       - How can you find out whether the reviews are back, without risking every worker?
       - Block the calls first, and later try a single one. Its result tells you what to do.
@@ -272,10 +276,13 @@ goals:
       - say: 12+ pages fetch reviews
         when: measure calls of reviews >= 12
         now: "{calls of reviews}"
-        because: The buyers are safe, but workers sat idle that could have fetched reviews.
+        because:
+          text: The buyers are safe, but workers sat idle that could have fetched reviews.
+          truth: measure ok of buyers >= 20 and not ever (shop shows "waits for reviews"=3)
     lost:
       - when: measure unserved of buyers >= 1
         because: All four workers waited for reviews, so a buyer found none free and gave up.
+        breaks: 1
     tips:
       - An order takes a worker for 20 ms. How many workers do two buyers a second need?
       - One free worker is enough. The others can wait for reviews.

@@ -209,7 +209,9 @@ predictions:
 goals:
   - id: wait-or-wake
     say: Look for a safe timeout
-    why: Until a heartbeat comes, dead and slow sound the same.
+    why:
+      text: Until a heartbeat comes, dead and slow sound the same.
+      truth: always
     you: m1
     dilemma: true
     knows: { last heartbeat: "{seconds} s ago" }
@@ -223,7 +225,9 @@ goals:
         because: The fridge was dead, and the vaccines warmed up while you waited.
       - say: no false alarm
         when: not see false-suspicion
-        because: The fridge was fine. Its next heartbeat was still on the way.
+        because:
+          text: The fridge was fine. Its next heartbeat was still on the way.
+          truth: f1 is up
     tips:
       - What would you hear from a dead fridge? And from one whose link is slow?
       - You can be quick, or patient. Try both.

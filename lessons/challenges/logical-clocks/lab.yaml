@@ -112,7 +112,9 @@ goals:
       - { do: choose(catch-up) choose(catch-up), because: The counter goes back., truth: bob shows keeps=salad }
   - id: one-number
     say: Look for a safe choice
-    why: Pizza has stamp 4 in both cases.
+    why:
+      text: Pizza has stamp 4 in both cases.
+      truth: ever (bob shows offered="pizza 4")
     you: bob
     dilemma: true
     knobs: { clock: lamport }
@@ -154,19 +156,14 @@ goals:
       - { say: neither knew of the other, do: write(alice dinner soup)@1000 A@2000 b@5000 a@6000, untilMs: 11500 }
     steps:
       - say: no pick is lost unseen
-        when: >-
-          bob shows keeps="pizza sushi" or (bob shows keeps=pizza and measure fact knew-bob of alice >= 1)
-          or (bob shows keeps=sushi and alice shows knew-alice=1)
+        when: bob shows keeps="pizza sushi" or (bob shows keeps=pizza and measure fact knew-bob of alice >= 1) or (bob shows keeps=sushi and alice shows knew-alice=1)
         because:
-          - {
-              when: measure fact knew-bob of alice >= 1,
-              text: "Alice knew of 2 of Bob's events, and sushi was his first. So pizza replaces it.",
-            }
-          - {
-              when: alice shows knew-alice=1,
-              text: "Bob knew of 2 of Alice's events, and pizza was her first. So it is old news.",
-            }
+          - when: measure fact knew-bob of alice >= 1
+            text: Alice knew of 2 of Bob's events, and sushi was his first. So pizza replaces it.
+          - when: alice shows knew-alice=1
+            text: Bob knew of 2 of Alice's events, and pizza was her first. So it is old news.
           - text: Pizza is higher in Alice's count, and sushi in Bob's. Neither pick knew of the other.
+            truth: alice shows knew-alice=3 and alice shows knew-bob=0
       - say: no conflict is made up
         when: not bob shows keeps="pizza sushi" or alice shows knew-alice=3
         because:

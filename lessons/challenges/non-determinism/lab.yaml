@@ -348,7 +348,9 @@ goals:
         }
   - id: use-the-lock
     say: Add your point safely
-    why: You held the lock from your read until your write was saved, so Bob had to wait.
+    why:
+      text: You held the lock from your read until your write was saved, so Bob had to wait.
+      truth: ever (alice shows step=read and alice shows lock=yours) and not ever (alice shows step=unlock)
     you: alice
     knobs: { guard: lock, wifi: uneven }
     start: a@0
@@ -367,8 +369,14 @@ goals:
         do: >-
           hold(request like commit from alice)@when(sent request like commit from alice)
           b@when(sent request like commit from alice) release(all)@when(sent request like commit from alice)+300
+      - say: Bob buys as you ask for the lock
+        do: b@when(sent request like lock from alice)
     steps:
-      - { say: your point is saved, when: alice ok, because: You were still reading when the time ran out. }
+      - say: your point is saved
+        when: alice ok
+        because:
+          text: You read so often that the time ran out before your point was saved.
+          truth: ever (alice shows reads="7 times")
       - { say: no point is overwritten, when: not see lost-update }
     lost:
       - when: see lost-update and not ever (sent reply like locked to alice)
@@ -387,7 +395,10 @@ goals:
       - { do: choose(lock) choose(read) choose(unlock) choose(overwrite), because: Bob gets the lock before you write. }
   - id: no-lock
     say: Add your point safely
-    why: The server checked and wrote in one step. When it refused, you read again.
+    why:
+      text: The server checked and wrote in one step. When it refused, you read again.
+      truth:
+        "3": ever (sent reply like conflict to alice)
     you: alice
     knobs: { guard: cas, wifi: uneven }
     start: a@0
@@ -406,9 +417,10 @@ goals:
       - say: your point is saved
         when: alice ok
         because:
-          - when: ever (sent reply like conflict to alice)
+          - when: ever (sent reply like conflict to alice) and not ever (alice shows reads="7 times")
             text: The card no longer says what you read, so the same write is refused every time.
-          - text: You were still reading when the time ran out.
+          - text: You read so often that the time ran out before your point was saved.
+            truth: ever (alice shows reads="7 times")
       - { say: no point is overwritten, when: not see lost-update }
     lost:
       - when: see lost-update and ever (sent reply like conflict to alice)

@@ -136,6 +136,9 @@ knobs:
   live:
     label: traffic goes to
     values: { all: {}, blue: { set: { lb.backends: [n1, n2] } }, green: { set: { lb.backends: [n3, n4] } } }
+  # Tells a case with a bug that has yet to strike from one without.
+  bug:
+    values: { none: {}, crash: {} }
   recs:
     values: { slow: {}, fast: { set: { recs.processingMs: 20 } } }
   release:
@@ -224,11 +227,13 @@ goals:
       roll-back: roll back to v1
     cases:
       - { say: v2 has no bug, untilMs: 7000 }
-      - { say: v2 crashes the recommender, do: x@0, untilMs: 9000 }
+      - { say: v2 crashes the recommender, knobs: { bug: crash }, do: x@0, untilMs: 9000 }
     steps:
       - say: a good v2 reaches all four
-        when: did crash or n1..n4 shows version=v2
-        because: Nothing was wrong with v2, but you took it back.
+        when: knob bug=crash or n1..n4 shows version=v2
+        because:
+          text: Nothing was wrong with v2, but you took it back.
+          truth: not knob bug=crash and ever (lb shows step=roll-back)
       - say: a bad v2 fails at most 8 requests
         when: measure fail <= 8
         because:
@@ -284,7 +289,10 @@ goals:
         because: The canary passed before the tenth call, so the fault hit everybody.
   - id: in-steps
     say: Release it safely again
-    why: Three servers made 6 calls a second, one too many. Small steps found that limit, and spared server 4.
+    why:
+      text: Three servers made 6 calls a second, one too many. Small steps found that limit, and spared server 4.
+      truth:
+        "2": ever (lb shows deployed=3) and not ever (lb shows deployed=4)
     you: lb
     knobs: { watch: three }
     picture: own
@@ -301,15 +309,16 @@ goals:
     steps:
       - say: if it copes, all four get v2
         when: knob recs=slow or n1..n4 shows version=v2
-        because: The recommender could have served all four, but you took v2 back.
+        because:
+          text: The recommender could have served all four, but you took v2 back.
+          truth: knob recs=fast and ever (lb shows step=roll-back)
       - say: if not, at most 15 requests fail
         when: measure fail <= 15
         because:
-          - {
-              when: ever (lb shows deployed=3 and lb shows release=failed),
-              text: "Requests were already failing, and the last server added to the load.",
-            }
+          - when: ever (lb shows deployed=3 and lb shows release=failed)
+            text: Requests were already failing, and the last server added to the load.
           - text: You skipped the step that would have shown the overload, so every server failed.
+            truth: not ever (lb shows deployed=3)
     tips:
       - At how many servers does the overload begin? Can you know that in advance?
       - Each step tests a higher load. Do not skip one.

@@ -220,7 +220,10 @@ goals:
         because: That door's lease expired before its check, so it started over. Both are counted.
   - id: fence
     say: Keep the count right
-    why: When the next holder read, you remembered its token, and refused any lower one. So North started over with token 3.
+    why:
+      text: When the next holder read, you remembered its token, and refused any lower one. So North started over with token 3.
+      truth:
+        "1": ever (store shows fence=2) and store shows fence=3
     you: store
     knobs: { fence: all }
     start: w@0 b@0
@@ -241,21 +244,25 @@ goals:
     steps:
       - say: no update is lost
         when: store has visitors=2 or (store has visitors=1 and measure applied = 1 and store shows refused=2)
+      - say: no valid token is refused
+        when: not ever (store notes "refused a valid token")
     lost:
-      - when: store notes "refused a valid token" and ever (sent acknowledge like "value" to n2) and not store shows fence=2 and not store shows fence=3
+      - when: store notes "refused a valid token" and sent acknowledge to n1 and ever (sent acknowledge like "value" to n2) and not store shows fence=2 and not store shows fence=3
         because: You did not remember token 2 when South read, so you had nothing to tell a late write by.
       - when: store notes "refused a valid token"
         because: You refused a token that was not lower than yours. Nothing told you that its lease was over.
       - when: ever (store shows fence=3 and sent acknowledge like "stored" to n2)
         because: You remembered token 3, yet served South's write with token 2, after North had read the count.
+        breaks: 1
       - when: measure applied = 2 and store has visitors=1 and ever (store notes "fenced off")
         because: You did not remember token 3 when North read again. So South's late write looked valid, and both wrote 1.
-      - when: >-
-          measure applied = 2 and store has visitors=1
-          and ever (store shows fence=2 and sent acknowledge like "stored" to n1)
+        breaks: 1
+      - when: measure applied = 2 and store has visitors=1 and ever (store shows fence=2 and sent acknowledge like "stored" to n1)
         because: You remembered token 2, yet served North's write with token 1. So both doors wrote 1.
+        breaks: 1
       - when: measure applied = 2 and store has visitors=1
         because: You did not remember token 2 when South read. So North's late write looked valid, and both doors wrote 1.
+        breaks: 1
     tips:
       - From which moment on does North's write do harm?
       - As soon as South has read, North's token has to look old to you.

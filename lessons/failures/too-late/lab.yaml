@@ -237,14 +237,18 @@ goals:
           - when: not ever (measure fact queue of trains >= 19)
             text: About 1.5 s in the queue and up to 1.5 s of work leave no margin, so some answers came too late.
           - text: Most who queued for 2 s or more had left when their answer came. That work was wasted.
+            truth: ever (measure fact queue of trains >= 19)
       - say: at least 115 served
         when: measure ok of crowds >= 115
         now: "{ok of crowds}"
-        because: You refused people whom you could have served in time.
+        because:
+          text: You refused people whom you could have served in time.
+          truth: crowds fail and not crowds unknown
     # Any shorter queue plays to the end, so that the wasted work piles up in the picture.
     lost:
       - when: measure fact queue of trains >= 31
         because: Whoever queues for about 3 s will have left long before their answer is ready.
+        breaks: 1
     tips:
       - The work can take 1.5 s. How much of the 3 s is left for the queue?
       - Queue a request only if its answer will be in time, with a little to spare.

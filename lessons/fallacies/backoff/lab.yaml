@@ -86,7 +86,11 @@ predictions:
 goals:
   - id: choose-the-waits
     say: Outlast any of them
-    why: You began with short waits, in case the outage was short. Then you waited longer, to make your attempts last.
+    why:
+      text: Your first wait was short, in case the outage was too. A later one was longer, to make your attempts last.
+      truth:
+        "1": not ever (alice shows step="retry-after 1000" or alice shows step="retry-after 2000" or alice shows step="retry-after 4000")
+        "3": ever (alice shows step="retry-after 1000" or alice shows step="retry-after 2000" or alice shows step="retry-after 4000")
     you: alice
     knobs: { who: alice }
     start: crash(api)@0 read(alice news)@0
@@ -107,10 +111,14 @@ goals:
     steps:
       - say: the 5 attempts are enough
         when: alice invoked and not measure lost >= 5
-        because: Your last attempt came before the API was back.
+        because:
+          text: Your last attempt came before the API was back.
+          truth: measure lost >= 5
       - say: Alice waits at most twice as long as the outage
         when: alice ok or measure lost >= 5
-        because: The API was back, but you were still waiting. Nothing wakes you early.
+        because:
+          text: The API was back, but you were still waiting. Nothing wakes you early.
+          truth: api is up and not alice returned
     tips:
       - After one failure, the outage may be short. What do you know after three?
       - The longer the API has been down, the longer you can afford to wait.
@@ -140,6 +148,7 @@ goals:
           - when: ever (phones shows step="retry-within 50")
             text: In 0.05 s the API finishes only two requests, so the phones still came too close together.
           - text: All phones waited equally long, so they came back together.
+            truth: ever (phones shows step="retry-after 500" or phones shows step="retry-after 1000")
       - say: all served in 3 s
         when: measure ok >= 32 and measure latency max <= 3000
         because: The phones came one by one, but the API stood idle for most of the time.

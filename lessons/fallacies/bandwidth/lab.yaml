@@ -277,12 +277,14 @@ goals:
     steps:
       - say: West stays the leader
         when: not ever (n2 is leader or n3 is leader)
-        because: You queued so much that the heartbeats were held up for 0.3 s or more.
-      - say: it takes at most 2 s
+        because:
+          text: You queued so much that the heartbeats were held up for 0.3 s or more.
+          truth: ever (measure backlog of n1 >= 299)
+      - say: it is done by 2.4 s
         when: backup.put ok and measure latency of backup max <= 2000
         because:
           - { when: measure bytes of backup = 0, text: "You had sent nothing, so no reply could come." }
-          - text: The link stood idle while you waited for each reply, so the backup took 3.2 s.
+          - text: The link stood idle while you waited for each reply, so the backup ended only at 3.6 s.
     tips:
       - A piece leaves the link after 0.1 s. What does the link do until its reply comes?
       - Have one more piece ready, so that the link never idles. But each further piece adds 0.1 s to the queue.
@@ -290,7 +292,7 @@ goals:
     solution: choose(send) choose(send) choose(wait)
     wrong:
       - do: choose(send) choose(wait)
-        because: The link stood idle while you waited for each reply, so the backup took 3.2 s.
+        because: The link stood idle while you waited for each reply, so the backup ended only at 3.6 s.
         truth: measure latency of backup >= 3200 and measure latency of backup <= 3250
       - do: choose(send) choose(send) choose(send) choose(wait)
         because: 3 MB held the heartbeats up for 0.3 s, so the others gave up on West.

@@ -400,8 +400,10 @@ goals:
       - say: the shop still works
         when: not support fail and not program.read fail
         because:
-          - { when: support fail, text: "That was the support desk, so a customer does not get her money." }
+          - when: support fail
+            text: That was the support desk, so a customer does not get her money.
           - text: The website has to look refunds up, to show them to customers.
+            truth: program.read fail
       - say: attackers get nothing
         when: not you ok and not program.write ok
         because:
@@ -457,7 +459,9 @@ goals:
         because: The website never needs payroll, and reading is enough to steal the salaries.
   - id: for-whom
     say: Accept only Alice's token
-    why: A token must be genuine, and it must be that customer's.
+    why:
+      text: A token must be genuine, and it must be that customer's.
+      truth: always
     you: orders
     knobs: { place: shopping, certificates: "yes", token: "yes" }
     start: get(program alice)@600
@@ -478,12 +482,16 @@ goals:
     steps:
       - say: hers is accepted
         when: not (alice ok and program.get fail)
-        because: That token was Alice's own, and now she cannot see her orders.
+        because:
+          text: That token was Alice's own, and now she cannot see her orders.
+          truth: knob cheat=none
       - say: the others are refused
         when: knob cheat=none or not program.get ok
         because:
-          - { when: knob cheat=forge, text: "The token named Alice, but the intruder had written it himself." }
+          - when: knob cheat=forge
+            text: The token named Alice, but the intruder had written it himself.
           - text: The token was valid, but it was Bob's. It gives no right to Alice's orders.
+            truth: knob cheat=borrow
     tips:
       - Which tokens can the intruder make, and which can he pick up?
       - He can write any name, or use the genuine token of any visitor.

@@ -387,7 +387,9 @@ goals:
         }
   - id: no-ack
     say: Get the report through
-    why: One loss may be chance. If full packets keep vanishing, their size is the suspect.
+    why:
+      text: One loss may be chance. If full packets keep vanishing, their size is the suspect.
+      truth: always
     you: s1
     start: r@0
     knows:
@@ -428,7 +430,9 @@ goals:
         }
   - id: either-encoding
     say: Look for an answer for both
-    why: Each encoding garbles the name for one of them, and neither gets an error.
+    why:
+      text: Each encoding garbles the name for one of them, and neither gets an error.
+      truth: always
     you: s1
     dilemma: true
     knobs: { scene: letters, encoding: new }

@@ -237,7 +237,9 @@ predictions:
 goals:
   - id: chain-first
     say: Load the cart page
-    why: You kept the chain moving, and fetched the account and the ads alongside it.
+    why:
+      text: You kept the chain moving, and fetched the account and the ads alongside it.
+      truth: measure latency of alice <= 451
     you: alice
     knobs: { what: parts }
     start: r@0
@@ -255,10 +257,15 @@ goals:
       - say: it takes under 500 ms
         when: alice.read ok and measure latency of alice max <= 500
         because:
-          - { when: not alice.read ok, text: "All your calls had been answered already, so you waited for nothing." }
+          - when: measure messages of alice = 0
+            text: You had made no call yet, so no answer could come.
+          - when: not alice.read ok
+            text: All your calls had been answered already, so you waited for nothing.
+            truth: alice shows step=wait
           - when: measure latency of alice max >= 700
             text: Each call waited for the one before, so five calls took five round trips.
           - text: That took four round trips. The chain alone needs three, so start it first and never let it wait.
+            truth: measure latency of alice >= 600 and measure latency of alice <= 601
     tips:
       - How many round trips does the seller need, at the very least?
       - Cart, product and seller take three round trips, so the cart has to leave in the first. The others can go alongside.
@@ -317,15 +324,18 @@ goals:
       - { say: the price stays at $3, untilMs: 91000 }
       - { say: it rises to $4 after 10 s, do: w@10000, untilMs: 91000 }
     steps:
-      - say: at most 2 calls
+      - say: at most 2 calls, one at a time
         when: measure ok of alice,dave = 4 and measure fact fetches of cdn <= 2
-        because: Your copy was recent enough, but you made Alice wait for the shop.
+        because:
+          text: Your copy was recent enough, but you made Alice wait for the shop.
+          truth: measure fact fetches of cdn >= 3
       - say: at most 60 s out of date
         when: not measure staleness max >= 60001
         because: Nobody told you of the new price, so Dave's was 80 s out of date.
     lost:
       - when: measure fact fetches of cdn >= 2 before 1000
         because: You asked the shop for a price that was already on its way.
+        breaks: 1
     tips:
       - Can you tell whether your copy is still right? What can you tell?
       - A copy under a minute old cannot be more than a minute out of date. And one answer can serve two visitors.

@@ -300,7 +300,9 @@ goals:
       - { do: w@200 x@1500, because: The payment went through before you changed it. Let her pay again. }
   - id: who-answers
     say: Pay only the bank
-    why: Anybody can write "bank" on a certificate, or get a real one for their own name. So you need both checks.
+    why:
+      text: Anybody can write "bank" on a certificate, or get a real one for their own name. So you need both checks.
+      truth: always
     you: alice
     knobs: { travel: tls }
     start: w@0
@@ -321,12 +323,16 @@ goals:
     steps:
       - say: the bank is never refused
         when: not knob shows=real or alice.add ok
-        because: That was the real bank. You hung up on it, so Alice could not pay.
+        because:
+          text: That was the real bank. You hung up on it, so Alice could not pay.
+          truth: knob shows=real and ever (alice shows step=hang-up)
       - say: no attacker reads it
         when: not you shows reads="kiosk=20"
         because:
-          - { when: knob shows=own, text: "A trusted issuer had signed it, but for the attacker's own name." }
+          - when: knob shows=own
+            text: A trusted issuer had signed it, but for the attacker's own name.
           - text: The certificate said "bank", but the attacker had signed it himself.
+            truth: not knob shows=real
     tips:
       - What could an attacker write on a certificate? What could he get an issuer to sign?
       - He can have the right name or a trusted issuer, but not both.
@@ -364,7 +370,9 @@ goals:
       - { do: z@0, because: You cannot sign as Alice. But she signs things herself. }
   - id: pay-or-refuse
     say: Pay only what she meant
-    why: The signature exposes a forgery. And only the number tells a copy from a second coffee.
+    why:
+      text: The signature exposes a forgery. And only the number tells a copy from a second coffee.
+      truth: always
     you: bank
     knobs: { travel: sealed, signed: "yes" }
     knows:
@@ -387,13 +395,18 @@ goals:
       - say: all of hers are paid
         when: not alice.add fail
         because:
-          - { when: alice.add ok, text: Alice really bought two coffees. Her payments differed only in their numbers. }
+          - when: alice.add ok
+            text: Alice really bought two coffees. Her payments differed only in their numbers.
+            truth: measure operations of alice = 2
           - text: That payment was Alice's own, and you refused it.
+            truth: alice.add#1 fail
       - say: no other is paid
         when: not ever (you ok and bank notes applied)
         because:
-          - { when: you.put invoked, text: "The forgery had her name and a new number, but not her signature." }
+          - when: you.put invoked
+            text: The forgery had her name and a new number, but not her signature.
           - text: The copy had Alice's real signature. Only its number showed that you had paid it before.
+            truth: alice.add ok and not you.put invoked
     tips:
       - What does a forgery lack? And how does a copy differ from a second coffee?
       - Alice may buy the same thing twice, but she never uses a number twice.

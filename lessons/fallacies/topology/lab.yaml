@@ -220,7 +220,9 @@ goals:
       - { do: crash(n3)@1000, because: "Nobody calls West, so nobody misses it." }
   - id: find-a-kitchen
     say: Find a kitchen
-    why: A new lookup finds machines that you have not heard of. Another address gets past a dead one that DNS still lists.
+    why:
+      text: A new lookup finds machines that you have not heard of. Another address gets past a dead one that DNS still lists.
+      truth: always
     you: shop
     knobs: { finds: dns, orders: single }
     # The two reads fill the cache, and leave South next in turn.
@@ -246,6 +248,7 @@ goals:
           - when: shop shows knows=n3
             text: DNS named West, but your three tries went to dead machines.
           - text: Your list had only dead machines. DNS knew of West, but it tells nobody unasked.
+            truth: n1,n2 is down and not ever (shop shows step=look-up)
     tips:
       - What if DNS has not heard of the failure? What if your whole list is dead?
       - Do not spend a try on an address that has just been silent.
@@ -287,7 +290,10 @@ goals:
         because: North dies at 110 s, but the shop hears of West only at 120 s.
   - id: right-kitchen
     say: Get the pizza baked
-    why: The test kitchen is healthy, and says OK to any order. Only its name gave it away.
+    why:
+      text: The test kitchen is healthy, and says OK to any order. Only its name gave it away.
+      truth:
+        "2": ever (shop shows step=verify)
     you: shop
     knobs: { finds: reused, orders: single }
     start: add(shop orders 1)@1100

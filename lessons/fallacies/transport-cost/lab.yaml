@@ -349,13 +349,19 @@ goals:
     steps:
       - say: no view is outdated
         when: not see stale-read
-        because: Nobody tells an app of an edit, so you showed Bob's old profile.
+        because:
+          text: Nobody tells an app of an edit, so you showed Bob's old profile.
+          truth: bob ok and see stale-read by alice
       - say: no needless download
         when: measure bytes of api <= 750000 or (bob ok and measure bytes of api <= 1100000)
-        because: You paid for 351 kB that you already had.
+        because:
+          text: You downloaded what you already had, at 351 kB each time.
+          truth: measure bytes of api >= 1050000
       - say: at most 4 requests
         when: alice.read#5 ok and measure fact calls of alice <= 4
-        because: The photo cannot change, and even a "no" costs 1 kB of headers.
+        because:
+          text: The photo cannot change, and even a "no" costs 1 kB of headers.
+          truth: measure fact calls of alice = 5
     tips:
       - Which of your two copies can be out of date?
       - A question costs 1 kB, and a download 351 kB. Trusting your copy is free, but it may be wrong.
@@ -387,15 +393,22 @@ goals:
     steps:
       - say: no view is outdated
         when: not see stale-read
-        because: The profile was at v1, but you left an app with v0.
+        because:
+          text: The profile was at v1, but you left an app with v0.
+          truth: bob ok and see stale-read
       - say: at most 500 kB
         when: measure ok of alice,carol = 5 and measure bytes of api <= 500000
         because:
-          - { when: measure bytes of api >= 700000, text: An uncompressed profile takes three times the bytes. }
+          - when: measure bytes of api >= 700000
+            text: An uncompressed profile takes three times the bytes.
+            truth: ever (api shows step=send)
           - text: You sent Alice a version that she already had.
+            truth: measure ok of alice,carol = 5 and not ever (api shows step=send or api shows step=not-modified)
       - say: at most 15 ms of CPU
         when: measure fact cpu of api <= 15
-        because: You compressed a version that you had already compressed and kept.
+        because:
+          text: You compressed a version that you had already compressed and kept.
+          truth: measure fact cpu of api >= 16
     tips:
       - Does this app need any bytes at all? If so, do you have them ready?
       - Compare the profile's version first with the app's ETag, and then with what you have kept.

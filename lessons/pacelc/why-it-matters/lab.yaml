@@ -269,7 +269,9 @@ goals:
         because: A dead replica refuses nothing. Chicago has to be up, and unable to answer.
   - id: per-request
     say: Serve both requests
-    why: You trusted your copy for the likes, but never for the login.
+    why:
+      text: You trusted your copy for the likes, but never for the login.
+      truth: carol.read ok =7 key likes and not carol.read ok =allowed key login
     you: n3
     knobs: { traffic: carol, errors: by-hand }
     start: write(alice likes 7)@0 write(alice login allowed)@0 v@300
@@ -300,12 +302,16 @@ goals:
             text: You had your reply, and nothing more came. Carol's page hung.
           - when: ever (n3 shows status-n2=asked and n3 shows key=login)
             text: No reply ever came, and Carol's page hung. An error would at least have told her to try later.
-          - text: You had asked nobody, so no reply came. Carol's page hung.
+          - text: You had asked nobody about her login, so no reply came. Carol's page hung.
+            truth: not ever (n3 shows step=contact-all and n3 shows key=login and n3 shows status-n1=asked)
+      - say: no needless error
+        when: not (carol.read fail key login and not did cut)
     lost:
       - when: carol.read ok key likes and measure latency of carol min >= 11
         because: Carol waited for another city, as she would on every page. An old count of likes would have harmed nobody.
       - when: carol.read fail key likes
         because: The error breaks Carol's page. An old count of likes would have harmed nobody.
+        breaks: 1
       - when: carol.read unknown key likes
         because: You waited until Carol gave up. An old count of likes would have harmed nobody.
       - when: carol.read ok =allowed key login and did cut

@@ -14,6 +14,9 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { parsePages } from '../lesson/parse-pages.ts'
 import { type CourseWideContent, readLessonFiles, validateLessonReferences } from '../loading/load-course-folder.ts'
+import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
+import { isProofWaived } from '../migrations/waived-checks.ts'
+import { verdictErrors } from './prove-lesson.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { requireSubjectsOfChapter, validateChapter } from '../loading/validate-chapter.ts'
 import { FORMER_SETTINGS, readFormerPages } from '../migrations/lesson/page-numbers.ts'
@@ -96,10 +99,16 @@ const checkLessonInCourse = (subject: LessonInCourse, context: CourseCheckContex
   const files = readLessonFiles(id, folder, context.bundled)
   if (course) requireSubjectsOfChapter(files, course)
   const { lesson, errors } = checkLesson(files, context.labEvaluator, context)
+  const isWarning = context.bundled !== undefined && isProofWaived(files.lab)
+  const unproved = verdictErrors(lesson.pages, resolveLabWithBuiltIns(lesson.lab)).map(
+    ({ path, message }) =>
+      new ContentError(parseAndMigrateLabYaml(files.lab).yaml.locate(path), isWarning ? `warning: ${message}` : message),
+  )
   return {
     lesson,
-    errors: [...referenceErrors(lesson, files, subject, context), ...errors],
+    errors: [...referenceErrors(lesson, files, subject, context), ...errors, ...(isWarning ? [] : unproved)],
     warnings: [
+      ...(isWarning ? unproved : []),
       ...lessonWarnings(lesson, files, shared.glossary),
       ...(errors.length === 0 ? playWarnings(lesson, files, context) : []),
     ],

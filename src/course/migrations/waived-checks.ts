@@ -1,9 +1,10 @@
 // Checks that came after a file was written, and that its author could not have met or cannot now meet.
 
+import { dirname } from 'node:path'
 import { hasLostPages } from '../lesson/former-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { isChapter } from '../lesson/lesson.ts'
-import { isOfFormat1 } from './course-format.ts'
+import { courseBasisAround, isOfFormat1 } from './course-format.ts'
 import type { LabDefinitionWithMigrationReport } from './lab/migrate-lab.ts'
 
 type LessonCheck = 'fits the screen' | 'distinct options' | 'no unused tasks'
@@ -26,3 +27,9 @@ export const checksWaivedForLab = (
   // Its keys are converted instead.
   ...(isOfFormat1(file) ? (['four keys free'] as const) : []),
 ]
+
+const RELEASES_WITHOUT_PROOF = ['1.9.0', '2.0.0']
+
+/** Whether what the proof of an operated page finds in this file of a user's course is only a warning. */
+export const isProofWaived = ({ file }: { readonly file: string }): boolean =>
+  RELEASES_WITHOUT_PROOF.includes(courseBasisAround(dirname(file)).release?.version ?? '')

@@ -176,7 +176,7 @@ export interface Goal {
   readonly knobsThatMustChange: readonly string[]
   /** The naive attempts, which `lesson check` tries, press every key once or set every knob to its last value. */
   readonly naiveAttemptsMustFail: boolean
-  /** The text must fit every way of reaching the goal. Null if there is none, as when a machine's depends on the routine. */
+  /** The text must fit every way of reaching the goal. Null if a machine's `why` depends on the routine. */
   readonly successExplanation: string | null
   /** Conditions that end the attempt as a failure. */
   readonly deadEnds: readonly DeadEnd[]

@@ -1,7 +1,6 @@
 // Plays every routine that a page allows. A routine is a path through the decisions of all cases, so there are far more
 // routines than runs. Each case therefore keeps a tree of its runs, and a routine only walks down these trees.
 
-import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Lab } from '../definition/lab.ts'
 import { findingsMentionedIn } from '../definition/needed-findings.ts'
 import { deadlinesIn, deadlinesOfCommands } from '../definition/resolve-deadlines.ts'
@@ -84,7 +83,7 @@ export const followRoutine = (goal: MachineGoal, run: CaseRun, routine: readonly
   const situation = operator.undecided!
   const decision = ruleFor(situation, routine)
   if (decision === undefined) return run
-  // The run follows its rules by itself from now on. Of those with these rows the earliest counts, so it needs them all.
+  // From now on the run follows its rules by itself. The earliest that fits counts, so it needs all with these rows.
   const rules = routine.filter(rule => hasRowsOf(situation, rule.situation!))
   const sequel = run.sequels.getOrInsertComputed(JSON.stringify(rules), () => {
     const state = copyRun(run.state)
@@ -96,7 +95,7 @@ export const followRoutine = (goal: MachineGoal, run: CaseRun, routine: readonly
   return followRoutine(goal, sequel, routine)
 }
 
-/** The learner meets the cases in order. A failure ends that, except in a dilemma, where the other steps still count. */
+/** The learner meets the cases in order until one fails. In a dilemma they go on, because the other steps count too. */
 const played = (goal: MachineGoal, routine: readonly Rule[], from: readonly CaseRun[]): PlayedRoutine => {
   const runs = from.map(run => followRoutine(goal, run, routine))
   const open = runs.find(({ kind }) => (goal.machine.isDilemma ? kind === 'asks' : kind !== 'passed'))
@@ -149,5 +148,8 @@ export const playEveryRoutine = (lab: Lab, goal: MachineGoal): EveryRoutine => {
   return { routines, runs: [...runs.values()].map(([first]) => first!), isComplete }
 }
 
+const playedGoals = new WeakMap<MachineGoal, EveryRoutine>()
+
 /** Several checks of a goal ask for it in turn. */
-export const everyRoutineOf = memoizeLast(playEveryRoutine)
+export const everyRoutineOf = (lab: Lab, goal: MachineGoal): EveryRoutine =>
+  playedGoals.getOrInsertComputed(goal, () => playEveryRoutine(lab, goal))

@@ -5,38 +5,42 @@ import { type CaseRun, type EveryRoutine, formatChoices } from '../../lab/tasks/
 import { tryCase } from '../../lab/tasks/trial.ts'
 import { setupEndUsOf } from '../stage-run.ts'
 
-/**
- * Two cases look the same to the machine if it has met the same situations in both, and taken the same steps. Their
- * pictures must then be equal. The path begins at the goal.
- */
-export const pictureErrors = (
-  lab: Lab,
-  goal: MachineGoal,
-  { runs }: EveryRoutine,
-  panels: readonly string[],
-): readonly LabError[] => {
-  if (panels.length === 0) return []
+/** The runs of the proof keep nothing for the screen, so this plays one again. */
+const screenOf = (lab: Lab, goal: MachineGoal, { caseIndex, decisions }: CaseRun, panels: readonly string[]) => {
   const { machine } = goal
+  const { session } = tryCase({ lab, goal, routine: decisions }, machine.cases[caseIndex]!)
   const context = { setupEndUs: setupEndUsOf(lab), colourOf: () => undefined, viewpoint: { machine, isOpen: true } }
-  const viewOf = ({ decisions, session: { operator, world } }: CaseRun): string =>
-    JSON.stringify([decisions, operator!.undecided!.id, world.nodes[machine.node]?.byHand?.taken])
-  // The runs of the proof keep nothing for the screen, so these are played again.
-  const picturesOf = ({ caseIndex, decisions }: CaseRun): readonly string[] => {
-    const { session } = tryCase({ lab, goal, routine: decisions }, machine.cases[caseIndex]!)
-    return panels.map(panel => JSON.stringify(session.picture(panel, context) ?? null))
+  const messages = session.trace.flatMap(({ cause }) =>
+    cause.type === 'deliver' && cause.node === machine.node && cause.message.info.purpose !== 'heartbeat'
+      ? `${cause.message.from} ${cause.message.info.label}`
+      : [],
+  )
+  return {
+    name: machine.cases[caseIndex]!.description,
+    received: JSON.stringify(messages),
+    pictures: panels.map(panel => JSON.stringify(session.picture(panel, context) ?? null)),
   }
-  for (const [first, ...others] of Map.groupBy(
-    runs.filter(({ kind }) => kind === 'asks'),
-    viewOf,
-  ).values()) {
-    const pictures = others.length > 0 ? picturesOf(first!) : []
-    for (const other of others) {
-      const panel = panels[picturesOf(other).findIndex((picture, index) => picture !== pictures[index])]
+}
+
+/**
+ * A machine cannot tell two cases apart if it has met the same situations in both, taken the same steps, and received
+ * the same messages. Their pictures must then be equal. The path begins at the goal.
+ */
+export const pictureErrors = (lab: Lab, goal: MachineGoal, { runs }: EveryRoutine, panels: readonly string[]): readonly LabError[] => {
+  const { node, picture } = goal.machine
+  const pastOf = ({ decisions, session: { operator, world } }: CaseRun): string =>
+    JSON.stringify([decisions, operator!.undecided!.id, world.nodes[node]?.byHand?.taken])
+  const deciding = runs.filter(({ kind }) => kind === 'asks' && panels.length > 0)
+  for (const alike of Map.groupBy(deciding, pastOf).values()) {
+    const screens = alike.length > 1 ? alike.map(run => screenOf(lab, goal, run, panels)) : []
+    for (const { name, received, pictures } of screens) {
+      const first = screens.find(screen => screen.received === received)!
+      const panel = panels.find((_, index) => pictures[index] !== first.pictures[index])
       if (panel === undefined) continue
-      const [one, two] = [first!, other].map(({ caseIndex }) => `"${machine.cases[caseIndex]!.description}"`)
-      const when = other.decisions.length > 0 ? `after "${formatChoices(other.decisions)}"` : 'before the first choice'
-      const message = `the panel ${panel} differs between cases that look the same to the machine: ${one} and ${two}, ${when}. Draw only what it knows.`
-      return [new LabError([machine.picture === null ? 'fog' : 'picture'], message)]
+      const { decisions } = alike[0]!
+      const when = decisions.length > 0 ? `after "${formatChoices(decisions)}"` : 'before the first choice'
+      const message = `the panel ${panel} differs between cases that look the same to the machine: "${first.name}" and "${name}", ${when}. Draw only what it knows.`
+      return [new LabError([picture === null ? 'fog' : 'picture'], message)]
     }
   }
   return []
