@@ -295,7 +295,7 @@ goals:
         when: carol.read ok key likes before 352
       - say: no block is missed
         when: carol.read invoked key login and not carol.read ok =allowed key login
-      - say: the check never hangs
+      - say: no hang or needless error
         when: carol.read returned key login
         because:
           - when: ever (n3 shows status-n2=replied and n3 shows key=login)
@@ -304,8 +304,6 @@ goals:
             text: No reply ever came, and Carol's page hung. An error would at least have told her to try later.
           - text: You had asked nobody about her login, so no reply came. Carol's page hung.
             truth: not ever (n3 shows step=contact-all and n3 shows key=login and n3 shows status-n1=asked)
-      - say: no needless error
-        when: not (carol.read fail key login and not did cut)
     lost:
       - when: carol.read ok key likes and measure latency of carol min >= 11
         because: Carol waited for another city, as she would on every page. An old count of likes would have harmed nobody.
@@ -320,6 +318,7 @@ goals:
         because: The block had been confirmed, but had not reached you yet. So your copy let Carol in.
       - when: carol.read fail key login and not did cut
         because: Nothing was broken, and Lisbon could have told you. This way, nobody would ever pass the check.
+        breaks: 3
     tips:
       - Which of the two answers does harm if it is out of date?
       - The likes can come from your own copy. The login needs a reply, and without one you cannot know.

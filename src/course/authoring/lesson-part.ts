@@ -15,12 +15,11 @@ import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { parsePages } from '../lesson/parse-pages.ts'
 import { type CourseWideContent, readLessonFiles, validateLessonReferences } from '../loading/load-course-folder.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
-import { isProofWaived } from '../migrations/waived-checks.ts'
-import { verdictErrors } from './prove-lesson.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { requireSubjectsOfChapter, validateChapter } from '../loading/validate-chapter.ts'
 import { FORMER_SETTINGS, readFormerPages } from '../migrations/lesson/page-numbers.ts'
 import { upgradeFrontMatter } from '../migrations/upgrade-course.ts'
+import { isProofWaived } from '../migrations/waived-checks.ts'
 import { bundledLessonOf, validateExplainingPages } from '../quiz/explaining-pages.ts'
 import { validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { checkLesson } from './check-lesson.ts'
@@ -31,6 +30,7 @@ import {
   errorsThrownBy,
   type PartCheckResult,
 } from './course-part.ts'
+import { verdictErrors } from './prove-lesson.ts'
 import { lessonWarnings, resultWarnings } from './warnings/content-warnings.ts'
 
 export interface LessonInCourse {
@@ -102,7 +102,10 @@ const checkLessonInCourse = (subject: LessonInCourse, context: CourseCheckContex
   const isWarning = context.bundled !== undefined && isProofWaived(files.lab)
   const unproved = verdictErrors(lesson.pages, resolveLabWithBuiltIns(lesson.lab)).map(
     ({ path, message }) =>
-      new ContentError(parseAndMigrateLabYaml(files.lab).yaml.locate(path), isWarning ? `warning: ${message}` : message),
+      new ContentError(
+        parseAndMigrateLabYaml(files.lab).yaml.locate(path),
+        isWarning ? `warning: ${message}` : message,
+      ),
   )
   return {
     lesson,

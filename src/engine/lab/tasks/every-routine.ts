@@ -15,7 +15,7 @@ import { advanceRunByOneEvent, letTimePassUntil } from '../runner/scheduler.ts'
 import { type CaseResult, choicesIn, isLost, standingOfCase } from './trial.ts'
 
 /** How many routines are played, the unfinished ones included. */
-export const MAX_ROUTINES = 2000
+export const MAX_ROUTINES = 5000
 
 /** A case, as far as some routine gets in it. */
 export interface CaseRun {
