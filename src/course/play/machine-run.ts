@@ -1,7 +1,8 @@
 import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { MachineGoal, ResolvedRunDefinition } from '../../engine/lab/definition/tasks.ts'
-import { openSituationOf, resultOf, runOfCase, type Trial, trialsOfSolution } from '../../engine/lab/tasks/trial.ts'
+import { runOfCase, type Trial, trialsOfSolution } from '../../engine/lab/tasks/trial.ts'
 import { PLAIN_STAGING } from '../../engine/player/direction.ts'
+import { jumpToStop, showResult } from '../../engine/player/playback.ts'
 import {
   createStageRun,
   type StageRun,
@@ -19,14 +20,16 @@ export const runOfTriedCase = ({ lab, goal, routine }: Trial, index: number, pag
   return withDirection(run, { ...PLAIN_STAGING, followsMessages: drawsMessages(page), kind: 'test', goals })
 }
 
-/** The run behind the screen: where the learner has to decide, or else the case that the verdict is about. */
-export const runOfTrial = (trial: Trial, page: Page): StageRun =>
-  openSituationOf(trial) === null
-    ? runOfTriedCase(trial, trial.caseIndex, page)
-    : stageRunAt(resultOf(trial).session, setupEndUsOf(trial.lab))
+/** The run behind the screen while the learner operates the machine. It stands where the case has got to. */
+export const runOfOpenCase = ({ lab, results }: Trial, index: number): StageRun =>
+  stageRunAt(results[index]!.session, setupEndUsOf(lab))
+
+/** The run behind a verdict. It stands at the case's end, and can be played again. */
+export const runOfJudgedCase = (trial: Trial, index: number, page: Page): StageRun =>
+  jumpToStop(showResult(runOfTriedCase(trial, index, page)))
 
 /** The case that the page shows once the author's solution has been chosen. */
 export const solvedCaseOf = (lab: Lab, goal: MachineGoal): ResolvedRunDefinition => {
   const { caseIndex, routine } = trialsOfSolution(lab, goal).at(-1)!
-  return runOfCase(goal.machine.cases[caseIndex]!, routine)
+  return runOfCase(goal.machine.cases[goal.machine.finalCase ?? caseIndex]!, routine)
 }

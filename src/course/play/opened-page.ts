@@ -24,7 +24,7 @@ import { operatesMachine } from '../lesson/operates-machine.ts'
 import type { Page } from '../lesson/page.ts'
 import { showsRun } from '../lesson/to-remember-page.ts'
 import { toGradableQuestion } from './gradable-question.ts'
-import { runOfTrial } from './machine-run.ts'
+import { runOfOpenCase } from './machine-run.ts'
 import { pageDirectionOf } from './page-direction.ts'
 import { currentPageOf, type PagePosition, pageAt } from './page-position.ts'
 import { createAnswerRun, createQuestionRun, rightOptionIndexOf } from './prediction-run.ts'
@@ -117,7 +117,7 @@ function* openTask(unopened: OpenedPage, before: StageRun | null): Sliced<{ task
       return { task, run: yield* startOrContinueRun(unopened, task.goals, before) }
     case 'routine': {
       const trial = yield* startTrialInSlices(lab, task.goal)
-      return { task: { ...task, trial }, run: runOfTrial(trial, page) }
+      return { task: { ...task, trial }, run: runOfOpenCase(trial, trial.caseIndex) }
     }
     case 'predict': {
       const earlierPages = lesson.pages.slice(0, unopened.page)

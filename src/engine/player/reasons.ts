@@ -25,7 +25,7 @@ export const verbatim = ({ because, advises = false }: FailureExplanation): Reas
   advises,
 })
 
-const applicable = (texts: readonly ConditionalText[], run: RunView): readonly Reason[] =>
+export const applicable = (texts: readonly ConditionalText[], run: RunView): readonly Reason[] =>
   texts.flatMap(({ template, when, advises = false }) => {
     const text = when === null || conditionHolds(when, run) ? interpolateMeasures(template, run) : null
     return text === null ? [] : { template, text, advises }

@@ -1,8 +1,9 @@
 import type { Lab } from '../lab/definition/lab.ts'
-import { type Goal, hasMachine, type MachineGoal, type WinExplanation } from '../lab/definition/tasks.ts'
+import { type Goal, type GoalPart, hasMachine, type MachineGoal, type WinExplanation } from '../lab/definition/tasks.ts'
 import { conditionHolds } from '../lab/run/condition-holds.ts'
 import type { RunView } from '../lab/run/run-view.ts'
 import {
+  breaksStep,
   firstTrialOf,
   isStepKept,
   openSituationOf,
@@ -10,7 +11,7 @@ import {
   type Trial,
   trialsOfSolution,
 } from '../lab/tasks/trial.ts'
-import { describeMiss, reasonsForLoss } from './reasons.ts'
+import { applicable, describeMiss, reasonsForLoss } from './reasons.ts'
 import type { Verdict } from './verdict.ts'
 
 /** The entry of `why` for a routine that has these runs, one for each case. */
@@ -29,17 +30,26 @@ export const whyOfTrial = ({ goal, results }: Trial): string => explanationOf(go
 export const whyOfSolution = (lab: Lab, goal: Goal): string | null =>
   goal.successExplanation ?? ((hasMachine(goal) && whyOfTrial(trialsOfSolution(lab, goal).at(-1)!)) || null)
 
-/** What is said about one case of a routine that has its verdict. */
+/** What is said about a routine that has won, or about one of the cases in which it has failed. */
 export const verdictOnCase = (trial: Trial, index: number): Verdict => {
-  const { goal, results, caseIndex } = trial
-  const { kind, session } = results[index]!
+  const { goal, results } = trial
+  const { session } = results[index]!
   if (resultOf(trial).kind === 'passed') return { kind: 'solved', text: whyOfTrial(trial) }
-  if (kind !== 'failed') {
-    const here = kind === 'passed' ? 'This case goes well' : 'You have not chosen for this case yet'
-    return { kind: 'open', text: `${here}, but another fails. Press ${caseIndex > index ? '↓' : '↑'} to get to it.` }
-  }
   const reasons = reasonsForLoss(goal, session, session.ended)
   return { kind: 'lost', text: reasons[0]?.text ?? describeMiss(goal, session), reasons }
+}
+
+/** The steps that a case has broken. The first gives the case its result. */
+export const brokenStepsOf = ({ goal, results }: Trial, index: number): readonly GoalPart[] =>
+  goal.parts.filter(part => breaksStep(results[index]!, part))
+
+/** The result of a case that is over, in the author's few words. Without them, a failure is named by its step. */
+export const resultInWords = (trial: Trial, index: number): string => {
+  const { goal, results } = trial
+  const { kind, session } = results[index]!
+  const [broken] = brokenStepsOf(trial, index)
+  const [words] = applicable(kind === 'passed' ? goal.machine.successes : (broken?.harms ?? []), session)
+  return words?.text ?? (kind === 'passed' ? 'No step is broken' : (broken ?? goal).description)
 }
 
 /** The indexes of the goal's steps that hold in every case. */

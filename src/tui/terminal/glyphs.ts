@@ -18,6 +18,7 @@ const GLYPH_FORMS = {
   halfSquare: ['◧', '/'],
   emptySquare: ['□', '.'],
   note: ['◆', '*'],
+  again: ['↻', '~'],
   star: ['★', '*'],
   hollowStar: ['☆', '+'],
   bullet: ['•', '*'],

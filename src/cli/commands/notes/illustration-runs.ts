@@ -1,5 +1,5 @@
 import type { Page } from '../../../course/lesson/page.ts'
-import { runOfTrial } from '../../../course/play/machine-run.ts'
+import { runOfJudgedCase } from '../../../course/play/machine-run.ts'
 import { type KeyPress, playKeys, playToEnd, splitKeysByRun } from '../../../course/play/printed-keys.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../engine/kernel/time.ts'
@@ -10,7 +10,6 @@ import type { LabSession } from '../../../engine/lab/session/session.ts'
 import { isGoalReached } from '../../../engine/lab/tasks/goal-parts.ts'
 import { labelsOfRoutine, trialsOfSolution } from '../../../engine/lab/tasks/trial.ts'
 import { hasMoves } from '../../../engine/player/direction.ts'
-import { jumpToStop, showResult } from '../../../engine/player/playback.ts'
 import { createStageRun, type StageRun, stageRunWithSession } from '../../../engine/player/stage-run.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 
@@ -75,7 +74,10 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
 
 export const playSolvedCase = (goal: MachineGoal, page: Page, lab: Lab): IllustrationRun => {
   const trial = trialsOfSolution(lab, goal).at(-1)!
-  return { run: jumpToStop(showResult(runOfTrial(trial, page))), actionPhrases: labelsOfRoutine(trial) }
+  return {
+    run: runOfJudgedCase(trial, goal.machine.finalCase ?? trial.caseIndex, page),
+    actionPhrases: labelsOfRoutine(trial),
+  }
 }
 
 const pressKeys = (keys: readonly string[], from: StageRun, offeredKeys: readonly string[]): IllustrationRun => {

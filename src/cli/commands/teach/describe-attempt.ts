@@ -7,7 +7,7 @@ import type { ScheduledCommand } from '../../../engine/lab/language/command.ts'
 import { choicesIn, startTrial, trialsAfterChoices } from '../../../engine/lab/tasks/trial.ts'
 import { describeSetting } from '../../../engine/player/controls.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
-import { describeRoutine } from './keys-to-goal.ts'
+import { describeRoutines } from './keys-to-goal.ts'
 
 const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string =>
   before.type === 'at' && when.type === 'at' && when.atUs - before.atUs <= 1000 ? 'at the same moment' : 'then'
@@ -47,7 +47,8 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
 export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   if (hasMachine(goal))
     return goal.wrongAttempts.map(
-      wrong => `${describeRoutine(trialsAfterChoices(startTrial(lab, goal), choicesIn(wrong))[0]!)}. ${wrong.because}`,
+      wrong =>
+        `${describeRoutines(trialsAfterChoices(startTrial(lab, goal), choicesIn(wrong)).slice(0, 1))}. ${wrong.because}`,
     )
   const inputsWithoutTiming = (run: ResolvedRunDefinition): string =>
     JSON.stringify([settingsForEveryKnob(lab, run.settings), pressesOf(page, run).map(keyOf)])

@@ -17,6 +17,13 @@ import { isCoveredBy, type RunAtMoment, type Situation, situationOf, waitMsOf } 
 /** A rule without a `situation` is for the next one that has no rule. */
 export type Rule = Extract<Command, { readonly verb: 'choose' }>
 
+/** What the machine has done or suffered. A `forced` step had no alternative. `rule` is an index into the routine. */
+export type MachineStep = { readonly atUs: number } & (
+  | { readonly kind: 'crash' }
+  | { readonly kind: 'forced'; readonly choice: string }
+  | { readonly kind: 'ruled'; readonly choice: string; readonly rule: number }
+)
+
 export interface Operator {
   readonly machine: OperatedMachine
   /** When it looks at the machine next. Null until something happens there. */
@@ -27,9 +34,7 @@ export interface Operator {
   readonly seen: string | null
   /** The situation, while the routine has no rule for it. */
   readonly undecided: Situation | null
-  readonly stepCount: number
-  /** The steps that followed a rule. The others were the only possible ones. */
-  readonly ruledStepCount: number
+  readonly steps: readonly MachineStep[]
 }
 
 /** Ends a routine that goes round in circles. */
@@ -41,8 +46,7 @@ export const createOperator = (machine: OperatedMachine, nowUs: number): Operato
   isSleeping: false,
   seen: null,
   undecided: null,
-  stepCount: 0,
-  ruledStepCount: 0,
+  steps: [],
 })
 
 /** The new rule may be the one that was missing. */
@@ -55,7 +59,10 @@ export const operatorAfterEvent = (operator: Operator, { cause, effects, atUs }:
   const hasCrashed = effects.some(
     effect => effect.type === 'status' && effect.node === node && effect.status === 'down',
   )
-  if (hasCrashed) return { ...operator, lookUs: null, isSleeping: false, seen: null, undecided: null }
+  if (hasCrashed) {
+    const steps = [...operator.steps, { kind: 'crash', atUs } as const]
+    return { ...operator, lookUs: null, isSleeping: false, seen: null, undecided: null, steps }
+  }
   return isAtMachine && !operator.isSleeping ? { ...operator, lookUs: atUs } : operator
 }
 
@@ -73,9 +80,9 @@ interface Look {
 }
 
 export const look = (before: Operator, routine: readonly Rule[], run: RunAtMoment): Look => {
-  const { machine, stepCount } = before
+  const { machine, steps } = before
   const { node } = machine
-  const situation = stepCount < MAX_STEPS ? situationOf(machine, run) : null
+  const situation = steps.length < MAX_STEPS ? situationOf(machine, run) : null
   const seen = situation && `${situation.id} ${situation.subject}`
   const operator = { ...before, lookUs: null, isSleeping: false, seen, undecided: null }
   if (situation === null) return { operator, routine, action: null }
@@ -86,10 +93,13 @@ export const look = (before: Operator, routine: readonly Rule[], run: RunAtMomen
   if (choice === undefined)
     return { operator: { ...operator, undecided: situation }, routine, action: { act: 'undecided', node } }
   const waitMs = waitMsOf(choice)
-  const sleep = waitMs === null ? {} : { lookUs: run.world.nowUs + msToUs(waitMs), isSleeping: true, seen: null }
-  const ruledStepCount = before.ruledStepCount + (rule === undefined ? 0 : 1)
+  const atUs = run.world.nowUs
+  const sleep = waitMs === null ? {} : { lookUs: atUs + msToUs(waitMs), isSleeping: true, seen: null }
+  const step: MachineStep = rule
+    ? { kind: 'ruled', atUs, choice, rule: routine.indexOf(rule) }
+    : { kind: 'forced', atUs, choice }
   return {
-    operator: { ...operator, ...sleep, stepCount: stepCount + 1, ruledStepCount },
+    operator: { ...operator, ...sleep, steps: [...steps, step] },
     routine: routine.map(one => (one === rule ? { ...one, situation: one.situation ?? situation.id } : one)),
     action: { act: 'choose', node, choice },
   }

@@ -4,7 +4,16 @@ import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import type { MachineGoal, WrongAttempt } from '../definition/tasks.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { type EveryRoutine, everyRoutineOf, formatChoices, hasWon } from './every-routine.ts'
-import { choicesIn, openSituationOf, reachGoal, resultOf, startTrial, type Trial, trialsAfterChoices } from './trial.ts'
+import {
+  choicesIn,
+  openSituationOf,
+  reachGoal,
+  resultOf,
+  startTrial,
+  type Trial,
+  trialsAfterChoices,
+  tryCase,
+} from './trial.ts'
 
 /** Null if the choices lead to a verdict. */
 const whyUnfinished = (trial: Trial): string | null => {
@@ -32,10 +41,16 @@ const whySolutionFails = (start: Trial): string | null => {
 
 const whyNotWrong = (start: Trial, attempt: WrongAttempt): string | null => {
   const trial = trialsAfterChoices(start, choicesIn(attempt))[0]!
-  const { kind, session } = resultOf(trial)
+  // An attempt need not answer the questions of a case that comes before the one in which it fails.
+  const failed = start.goal.machine.cases
+    .values()
+    .map(one => tryCase(trial, one))
+    .find(({ kind }) => kind === 'failed')
+  const { kind, session } = resultOf(trial).kind === 'asks' && failed ? failed : resultOf(trial)
   if (kind === 'passed') return 'it passes every case. Remove it, or add a case in which it fails.'
   const unmet = attempt.truth && explainUnmetCondition(attempt.truth, session)
-  return whyUnfinished(trial) ?? (unmet ? `in the case that fails, ${unmet}; correct the reason and its truth.` : null)
+  if (kind === 'asks') return whyUnfinished(trial)
+  return unmet ? `in the case that fails, ${unmet}; correct the reason and its truth.` : null
 }
 
 const whyNoDilemma = ({ routines, isComplete }: EveryRoutine): string | null => {

@@ -1,5 +1,5 @@
 import { memoizeLast, memoizeWeakly } from '../../kernel/memoize-last.ts'
-import { mapInSlices, runToCompletion, type Sliced } from '../../kernel/sliced.ts'
+import { runToCompletion, SharedWork, type Sliced } from '../../kernel/sliced.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { GoalPart, MachineCase, MachineGoal, ResolvedRunDefinition } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
@@ -22,7 +22,7 @@ export interface Trial {
   readonly goal: MachineGoal
   /** One rule for each choice that the learner has made, oldest first. */
   readonly routine: readonly Rule[]
-  /** For each case. The others are tried only once the routine has got through the first. */
+  /** The cases in order, up to the first that asks or, except in a dilemma, has failed. */
   readonly results: readonly CaseResult[]
   /** The index of the case that asks, or else of the first that has failed, or else of the last. */
   readonly caseIndex: number
@@ -69,16 +69,15 @@ export const tryCase = (
 
 /** A failure spares the learner further questions, except in a dilemma, where the other steps still count. */
 function* withOtherCases(trial: Trial): Sliced<Trial> {
-  if (resultOf(trial).kind === 'asks') return trial
   const { cases, isDilemma } = trial.goal.machine
-  const results = yield* mapInSlices(cases, function* (one, index) {
-    const known = trial.results[index]
-    if (known !== undefined && known.kind !== 'asks') return known
-    return yield* playOn(trial.goal, LabSession.create(trial.lab, runOfCase(one, trial.routine)))
-  })
-  const order = isDilemma ? ['asks', 'failed'] : ['failed', 'asks']
-  const found = order.map(wanted => results.findIndex(({ kind }) => kind === wanted)).find(index => index >= 0)
-  return { ...trial, results, caseIndex: found ?? cases.length - 1 }
+  const results = [...trial.results]
+  const goesOn = ({ kind }: CaseResult): boolean => kind === 'passed' || (isDilemma && kind === 'failed')
+  while (results.length < cases.length && goesOn(results.at(-1)!))
+    results.push(
+      yield* playOn(trial.goal, LabSession.create(trial.lab, runOfCase(cases[results.length]!, trial.routine))),
+    )
+  const failed = results.at(-1)!.kind === 'asks' ? -1 : results.findIndex(({ kind }) => kind === 'failed')
+  return { ...trial, results, caseIndex: failed < 0 ? results.length - 1 : failed }
 }
 
 export function* startTrialInSlices(lab: Lab, goal: MachineGoal): Sliced<Trial> {
@@ -89,7 +88,7 @@ export function* startTrialInSlices(lab: Lab, goal: MachineGoal): Sliced<Trial> 
 export const startTrial = memoizeLast((lab: Lab, goal: MachineGoal) => runToCompletion(startTrialInSlices(lab, goal)))
 
 /** `choice` must be one of the open situation's. */
-export function* trialAfterChoiceInSlices(trial: Trial, choice: string): Sliced<Trial> {
+function* trialAfterChoiceInSlices(trial: Trial, choice: string): Sliced<Trial> {
   const rule: Rule = { verb: 'choose', choice, situation: openSituationOf(trial)!.id }
   const result = yield* playOn(trial.goal, resultOf(trial).session.issueCommand(asCommand(rule)))
   return yield* withOtherCases({
@@ -107,6 +106,10 @@ export const labelsOfRoutine = (trial: Trial): readonly string[] =>
   trial.routine.map(({ choice }) => labelOfChoice(trial.goal.machine, choice, resultOf(trial).session))
 
 export const firstTrialOf = (trial: Trial): Trial => (trial.previous === null ? trial : firstTrialOf(trial.previous))
+
+/** The trials at which the routine's rules were made, in the order of the rules. */
+export const decisionsOf = ({ previous }: Trial): readonly Trial[] =>
+  previous === null ? [] : [...decisionsOf(previous), previous]
 
 /** A case that is lost stops early, when a step that wants something to happen may simply not be due yet. */
 export const breaksStep = (
@@ -126,8 +129,11 @@ export const isStepKept = ({ results, goal }: Trial, step: GoalPart): boolean | 
 export const choicesIn = ({ commands }: ResolvedRunDefinition): readonly string[] =>
   commands.flatMap(({ do: command }) => (command.verb === 'choose' ? command.choice : []))
 
-/** By choice. A goal's solution and its wrong attempts mostly begin alike, and each choice may play every case. */
-const nextTrialsOf = memoizeWeakly((_: Trial) => new Map<string, Trial>())
+const workAfter = memoizeWeakly((_: Trial) => new Map<string, SharedWork<Trial>>())
+
+/** Each is computed once, because the screen, the solution and the wrong attempts mostly need the same ones. */
+export const nextTrialOf = (trial: Trial, choice: string): SharedWork<Trial> =>
+  workAfter(trial).getOrInsertComputed(choice, () => new SharedWork(trialAfterChoiceInSlices(trial, choice)))
 
 /**
  * Makes the choices in order, and starts again after each verdict, as the solution of a dilemma needs. The last trial
@@ -140,9 +146,7 @@ export function* trialsAfterChoicesInSlices(trial: Trial, choices: readonly stri
   if (situation === null)
     return [trial, ...(trial.previous ? yield* trialsAfterChoicesInSlices(firstTrialOf(trial), choices) : [])]
   if (!situation.choices.includes(choice)) return [trial]
-  const next = nextTrialsOf(trial).get(choice) ?? (yield* trialAfterChoiceInSlices(trial, choice))
-  nextTrialsOf(trial).set(choice, next)
-  return yield* trialsAfterChoicesInSlices(next, rest)
+  return yield* trialsAfterChoicesInSlices(yield* nextTrialOf(trial, choice).wait(), rest)
 }
 
 export const trialsAfterChoices = (trial: Trial, choices: readonly string[]): readonly Trial[] =>

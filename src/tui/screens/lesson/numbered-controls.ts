@@ -1,11 +1,13 @@
-import { type Line, line, plainText, truncateLine } from '../../terminal/line.ts'
+import { type Line, line, lineWidth, plainText, truncateLine } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
+import { indentLines } from '../../terminal/wrap-text.ts'
+import { fitWords } from '../../widgets/prose/forms.ts'
 import { packRows } from '../../widgets/prose/line-blocks.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
 import { kindOf } from './tasks/kinds.ts'
 
-const INDENT = '  '
+const INDENT_COLUMNS = 2
 
 export const drawNumberedControls = (
   state: LessonState,
@@ -13,14 +15,15 @@ export const drawNumberedControls = (
   isPacked: boolean,
   theme: Theme,
 ): readonly Line[] => {
-  const width = columns - INDENT.length
-  const rows = (kindOf(state).controls?.(state, theme) ?? []).map(({ key, text }): Line => {
+  const width = columns - INDENT_COLUMNS
+  const rows = (kindOf(state).controls?.(state, theme) ?? []).map(({ key, text, note }): Line => {
     const row = [...line(`${key} `, 'key'), ...text]
-    return theme.screenReader ? row : truncateLine(row, width, theme)
+    const noted = note ? [...row, ...line(` (${note})`, 'dim')] : row
+    return theme.screenReader || lineWidth(noted) <= width ? noted : truncateLine(row, width, theme)
   })
-  const heading = kindOf(state).headingOfControls?.(state)
-  const listed = heading ? [line(heading, 'dim'), ...rows] : rows
-  return (isPacked ? packRows(rows, width) : listed).map(row => [...line(INDENT), ...row])
+  if (isPacked) return indentLines(packRows(rows, width), INDENT_COLUMNS)
+  const heading = fitWords(kindOf(state).headingOfControls?.(state, theme), { columns, rows: 1 }, theme)
+  return [...heading, ...indentLines(rows, INDENT_COLUMNS)]
 }
 
 export const numberedControlsAcross = (state: LessonState, theme: Theme): readonly KeyHint[] =>

@@ -23,8 +23,6 @@ import { whatIfHintOf } from './page-what-if.ts'
 import { askingParagraphOf } from './tasks/answer.ts'
 import { answerOfPage, kindOf, unplayedPredictionOf } from './tasks/kinds.ts'
 import { feedbackOnAnswer, optionWords } from './tasks/prediction-options.ts'
-import { DILEMMA_FOUND } from './tasks/routine-lines.ts'
-import { showsFoundDilemma } from './tasks/routine-state.ts'
 
 export const stagePlanOf = (state: LessonState, { size }: ScreenContext): StagePlan =>
   planStage(pageStageOf(state), layoutOf(size))
@@ -52,9 +50,7 @@ export const wideVerdictOf = (
       isCut: false,
     }
   }
-  // A dilemma is won by failing, so the picture and the reason alone would look like a loss.
-  const headline = showsFoundDilemma(state) ? line(`${DILEMMA_FOUND}. `, 'strong') : []
-  const lines = verdict === null ? [] : wrapToWidth([...headline, ...inOneParagraph(verdict)], columns)
+  const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
   return { lines: truncateRows(lines, { columns, rows }, theme), isCut: lines.length > rows }
 }
 

@@ -16,6 +16,7 @@ import { isPanel, type Layout, pictureColumnsOf, withSideColumn } from '../../wi
 import { stageInView } from '../../widgets/screen/pager.ts'
 import { troublePanelsOf } from '../what-if/what-if-picture.ts'
 import { type FurtherKeys, NO_FURTHER_KEYS, type PlacedKeys, placeFurtherKeys } from './further-keys.ts'
+import { describeAround, type MachineParts, stackAround, withRowsAboveChoices } from './machine/parts.ts'
 import { drawTries, type TriesTable } from './tries.ts'
 
 export interface PagePicture
@@ -29,8 +30,7 @@ export interface PageStage extends PagePicture {
   readonly sampleRuns: readonly StageRun[]
   readonly isLive: boolean
   readonly hasStoryElsewhere?: boolean
-  /** Stands under the panels of `showList`. The stage then adds nothing about the run, such as a story. */
-  readonly ownPanel?: Panel
+  readonly machine?: MachineParts
   /** The switches, the moves and the time bar. */
   readonly drawControls: (columns: number, isPacked: boolean, theme: Theme) => readonly Line[]
   readonly furtherKeys?: FurtherKeys
@@ -74,20 +74,28 @@ const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick
   }
 }
 
-const withOwnPanel = (panels: readonly PanelWithSection[], own: Panel): readonly PanelWithSection[] => [
-  ...panels.filter(({ section }) => section === 'panel'),
-  { ...own, section: 'panel' },
-]
+export const isStageEmpty = ({ showList, machine }: PageStage): boolean => showList.length === 0 && !machine
 
-export const isStageEmpty = ({ showList, ownPanel }: PageStage): boolean => showList.length === 0 && !ownPanel
+const panelsOf = (stage: PageStage, run: StageRun, layout: Layout, theme: Theme): readonly PanelWithSection[] => {
+  const panels = createStagePanels(stageContextOf(run, layout, stageOptionsOf(stage, theme)), theme.screenReader)
+  // A screen reader would get the story too, which tells what the machine cannot know.
+  return stage.viewpoint?.isOpen ? panels.filter(({ section }) => section === 'panel') : panels
+}
 
-const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): readonly PanelWithSection[] => {
-  const column = { ...layout, stageColumns: pictureColumnsOf(layout) }
-  const panels = createStagePanels(stageContextOf(run, column, stageOptionsOf(stage, PLAIN_THEME)), false)
-  if (stage.ownPanel) return withOwnPanel(panels, stage.ownPanel)
+const troubleOn = (stage: PageStage, { session }: StageRun): readonly PanelWithSection[] =>
+  stage.viewpoint?.isOpen ? [] : troublePanelsOf(stage.showList, session)
+
+/** The panels of the run. The story is among them only if there is nothing else. */
+export const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): readonly PanelWithSection[] => {
+  const panels = panelsOf(stage, run, { ...layout, stageColumns: pictureColumnsOf(layout) }, PLAIN_THEME)
   return panels.some(({ section }) => section !== 'story')
-    ? [...panels.filter(({ section }) => section !== 'story'), ...troublePanelsOf(stage.showList, run.session)]
+    ? [...panels.filter(({ section }) => section !== 'story'), ...troubleOn(stage, run)]
     : panels
+}
+
+const controlsOf = (stage: PageStage, layout: Layout, isPacked: boolean, theme: Theme): readonly Line[] => {
+  const controls = stage.drawControls(layout.sideColumns || layout.stageColumns, isPacked, theme)
+  return stage.machine ? withRowsAboveChoices(stage.machine, controls, layout, theme) : controls
 }
 
 const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange> => {
@@ -117,15 +125,20 @@ const pictureDependencies = (stage: PageStage, layout: Layout): readonly unknown
   ...redrawDependenciesOf(stage.run),
   `${stage.highlightedNames}`,
   stage.lastTry,
-  stage.ownPanel,
+  stage.machine,
   stage.viewpoint?.isOpen,
   stage.selectionState,
 ]
 
 const currentPicturesOf = memoizeLast(
   (stage: PageStage, layout: Layout) => {
-    const panels = picturesOf(stage, stage.run, layout)
-    return { panels, range: rangeOf(panels, pictureColumnsOf(layout)) }
+    const columns = pictureColumnsOf(layout)
+    const pictures = picturesOf(stage, stage.run, layout)
+    const { panels, isWhole } = stage.machine
+      ? stackAround(stage.machine, pictures, layout, controlsOf(stage, layout, false, PLAIN_THEME).length)
+      : { panels: pictures, isWhole: true }
+    const isStoryOnly = pictures.every(({ section }) => section === 'story') && (pictures.length > 0 || !stage.machine)
+    return { panels, range: rangeOf(panels, columns), isStoryOnly, isWhole }
   },
   (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
 )
@@ -133,30 +146,31 @@ const currentPicturesOf = memoizeLast(
 /** The controls and the tries go in the third column, so they take no rows from the picture. */
 const planSideColumn = (
   stage: PageStage,
-  { rows, sideColumns }: Layout,
+  layout: Layout,
 ): Pick<StagePlan, 'controls' | 'controlRows' | 'triesRows' | 'gap'> => {
-  const rowsOf = (isPacked: boolean): number => stage.drawControls(sideColumns, isPacked, PLAIN_THEME).length
-  const isPacked = rowsOf(false) + 1 + MIN_TRIES_ROWS > rows
+  const { rows } = layout
+  const rowsOf = (isPacked: boolean): number => controlsOf(stage, layout, isPacked, PLAIN_THEME).length
+  const isPacked = rowsOf(false) + (stage.machine ? 0 : 1 + MIN_TRIES_ROWS) > rows
   const controlRows = rowsOf(isPacked)
   const triesRows = stage.table && controlRows + 1 + MIN_TRIES_ROWS <= rows ? MIN_TRIES_ROWS : 0
   return { controls: isPacked ? 'packed' : 'rows', controlRows, triesRows, gap: 1 }
 }
 
 const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
-  const { rows, stageColumns: columns } = layout
+  const { rows } = layout
   const { showList, table, needsTries } = stage
-  const { panels, range } = currentPicturesOf(stage, layout)
+  const { range, isStoryOnly } = currentPicturesOf(stage, layout)
   const ranges = [range, ...sampleRangesOf(stage, layout)]
   const [min = 0, ideal = 0, max = 0] = (['min', 'ideal', 'max'] as const).map(name =>
     Math.max(...ranges.map(candidate => candidate[name])),
   )
   const heights = { minPictureRows: min, idealPictureRows: ideal }
   if (layout.sideColumns > 0) return { ...heights, pictureRows: Math.min(rows, max), ...planSideColumn(stage, layout) }
-  const isStoryOnly = panels.every(({ section }) => section === 'story')
-  const storyMin = !isStoryOnly && showList.includes('story') && !isPanel(layout) ? MIN_STORY_ROWS - 1 : 0
+  const storyMin =
+    !isStoryOnly && !stage.machine && showList.includes('story') && !isPanel(layout) ? MIN_STORY_ROWS - 1 : 0
   const controlLayouts = (layout.isSideBySide ? (['rows', 'packed'] as const) : []).map(controls => ({
     controls,
-    controlRows: stage.drawControls(columns, controls === 'packed', PLAIN_THEME).length,
+    controlRows: controlsOf(stage, layout, controls === 'packed', PLAIN_THEME).length,
   }))
   // In a panel the controls can go under the words, so the picture need not shrink for them.
   const layouts = (isPanel(layout) ? [ideal] : [ideal, min]).flatMap(pictureRows =>
@@ -179,7 +193,7 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
   const withFewTries = fitting.filter(({ triesRows, pictureRows }) => triesRows > 0 && pictureRows === ideal)
   const others = fitting.filter(({ triesRows }) => triesRows !== MIN_TRIES_ROWS - 1)
   // A machine's choices keep a row each, even if its list of past steps then gets shorter.
-  const withChoiceRows = stage.ownPanel ? others.filter(({ controls }) => controls === 'rows') : []
+  const withChoiceRows = stage.machine ? others.filter(({ controls }) => controls === 'rows') : []
   const candidates = [withChoiceRows, withTries, withFewTries].find(({ length }) => length > 0) ?? others
   const plan = candidates.find(({ gap }) => gap === 1) ?? candidates[0]
   if (plan === undefined) {
@@ -212,6 +226,10 @@ export const planStage = (stage: PageStage, layout: Layout): StagePlan => {
   return plan
 }
 
+/** Whether the picture has its place, and each control a row. */
+export const showsWholeStage = (stage: PageStage, layout: Layout): boolean =>
+  planStage(stage, layout).controls === 'rows' && currentPicturesOf(stage, layout).isWhole
+
 export const rowsAboveStory = ({ pictureRows, controlRows, triesRows, gap }: StagePlan): number =>
   pictureRows + sum([controlRows, triesRows].map(rows => rows && rows + gap))
 
@@ -227,12 +245,12 @@ const drawStoryIn = (stage: PageStage, columns: number, rows: number, theme: The
 
 /** After a switch is turned, a screen reader gets the result without the story. Space plays the story. */
 const describeStage = (stage: PageStage, layout: Layout, theme: Theme): readonly Line[] => {
-  const panels = createStagePanels(stageContextOf(stage.run, layout, stageOptionsOf(stage, theme)), true)
-  if (stage.ownPanel) return withOwnPanel(panels, stage.ownPanel).flatMap(panel => panel.describe(theme))
+  const panels = panelsOf(stage, stage.run, layout, theme)
   const isStoryLeftOut = stage.hasStoryElsewhere || (showsResult(stage.run) && panels.length > 1)
-  return [...panels, ...troublePanelsOf(stage.showList, stage.run.session)].flatMap(panel =>
+  const described = [...panels, ...troubleOn(stage, stage.run)].flatMap(panel =>
     isStoryLeftOut && panel.section === 'story' ? [] : panel.describe(theme),
   )
+  return stage.machine ? describeAround(stage.machine, described, layout, theme) : described
 }
 
 /** The rows under the controls that neither the tries nor the story need. */
@@ -272,7 +290,7 @@ const drawColumn = (
   const columns = layout.sideColumns || layout.stageColumns
   const plan = planStage(stage, layout)
   const isStoryPictured = currentPicturesOf(stage, layout).panels.some(({ section }) => section === 'story')
-  const controls = plan.controls === 'elsewhere' ? [] : stage.drawControls(columns, plan.controls === 'packed', theme)
+  const controls = plan.controls === 'elsewhere' ? [] : controlsOf(stage, layout, plan.controls === 'packed', theme)
   const gap = plan.gap ? [blankLine] : []
   // The further keys take the place of the gaps around the controls, unless there are rows for both.
   const fillsGap = keys.below.length > 0 && keys.below.length === blankRowsUnderControls(stage, layout)

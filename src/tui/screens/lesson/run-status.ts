@@ -13,7 +13,7 @@ import { hasLiveContent } from '../../stage/requested-sections.ts'
 import { showListForStageMode } from '../../stage/tab-cycle.ts'
 import { describePlayback } from '../../stage/time-bar.ts'
 import type { PageState } from './page-state.ts'
-import { situationOnPage } from './tasks/routine-state.ts'
+import { isOperating } from './tasks/routine-state.ts'
 
 /** Background clients count as a script too. */
 const hasScript = ({ run }: PageState): boolean => run.script.length > 0 || workloadEndUsOf(run.session) > 0
@@ -31,7 +31,7 @@ const DIAGRAM_KINDS: readonly (string | undefined)[] = ['table', 'tree', 'still'
 export const isPageLive = (state: PageState): boolean => {
   const { lab } = state.run.session
   const page = currentPageOf(state)
-  if (!showsRun(page) || situationOnPage(state)) return false
+  if (!showsRun(page) || isOperating(state)) return false
   const showList = showListForStageMode(state.stageMode, pictureShowListOf(state.lesson, page))
   if (!hasLiveContent(showList, lab)) return false
   const panels = showList.map(entry => lab.definition.panels?.[entry.replace(/^panel=/, '')])

@@ -10,11 +10,19 @@ import { Trial } from '../../app/trial.ts'
 import { openToy } from './toy-lesson.ts'
 import { openWorker, WORKER_LAB } from './worker-lesson.ts'
 
-const screenOf = trial => trial.rows.join('\n')
+const screenOf = trial => trial.rows.join('\n').replaceAll('\u00a0', ' ')
 const withTheme = (trial, options) => {
   trial.model = { ...trial.model, theme: createTheme({ colour: false, ...options }) }
   return trial
 }
+/** Lets everything play after each key, as a patient learner would. */
+const played = (trial, keys) => keys.split(' ').reduce((each, key) => each.press(key).play(), trial)
+const routineOf = trial => trial.lesson.task.visit.trial.routine.map(({ choice }) => choice)
+const WORDED_LAB = WORKER_LAB.replace('because: The ack came before', 'harm: No email, because: The ack came before')
+  .replace('when: not see duplicate-applied }', 'when: not see duplicate-applied, harm: Two emails }')
+  .replace('    why: The mail server', '    passed: One email\n    why: The mail server')
+const openWorded = (size, lab = WORDED_LAB) => openWorker('one-email', size, lab)
+const WIDE = { columns: 120, rows: 36 }
 const reached = trial => trial.events.filter(({ kind }) => kind === 'goal-reached')
 
 describe('a machine that the learner operates', () => {
@@ -25,7 +33,7 @@ describe('a machine that the learner operates', () => {
   })
 
   it('shows the machine as dead from the line of its crash, and not earlier in the same instant', () => {
-    const { story } = openWorker().press('3 1').play().lesson.run
+    const { story } = played(openWorker(), '3 1 enter').lesson.run
     const crash = story.find(({ text }) => text.includes('crashes'))
     expect(story.filter(({ atUs }) => atUs === crash.atUs).indexOf(crash)).toBeGreaterThan(1)
     expect(story.find(({ statuses }) => statuses?.w1 === 'down')).toBe(crash)
@@ -41,64 +49,117 @@ describe('a machine that the learner operates', () => {
     const trial = openWorker('no-key').press('1')
     expect(screenOf(trial)).toMatch(/2 note the message.*3 ack the message.*\n 2 3 choose/s)
     expect(trial.press('1').words).toContain('You cannot choose 1 now. Press 2 or 3.')
-    expect(trial.press('down enter').lesson.task.trial.routine.map(({ choice }) => choice)).toEqual(['send', 'note'])
+    expect(routineOf(trial.play().press('down enter'))).toEqual(['send', 'note'])
   })
 
-  it('plays the last case after a win, even if another digit follows at once', () => {
+  it('only skips the motion with a digit that follows at once, unless the same case still asks', () => {
     const trial = openWorker().press('2 1')
-    expect(trial.words).toContain('Your choices are made.')
-    expect(trial.play().lesson.run.session.runCode()).toContain('crash(w1)')
-    expect(trial.press('1').play().lesson.run.session.runCode()).toContain('crash(w1)')
-    expect(trial.press('up').play().lesson.run.session.runCode()).not.toContain('crash(w1)')
+    expect([routineOf(trial), trial.lesson.task.motion]).toEqual([['send-by-message'], null])
+    expect(trial.press('1').words).toContain('This case is over.')
+    expect(routineOf(openWorker().press('3 1'))).toEqual(['ack', 'send'])
   })
 
-  it('says when the routine has repeated a choice by itself', () => {
-    const trial = new Trial(bundledCourse).openPage('scaling/queues', 'be-the-queue')
-    expect(trial.press('1').words).not.toContain('repeated for you')
-    expect(trial.press('3').words).toContain('your choice was repeated for you: 4 more steps.')
+  it('keeps each step in sight, and marks those that the learner was not asked about', () => {
+    expect(screenOf(played(openWorker(), '1'))).toMatch(/● send the email\n.*· ack the message, no other choice/)
+    expect(screenOf(played(openWorker(), '1 enter'))).toMatch(/↻ send the email, as in case 1.*† you crash/s)
+  })
+
+  it('folds repeated waits into one step', () => {
+    const lab = WORKER_LAB.replace('ack: ack the message }', 'ack: ack the message, wait 100: wait }')
+    expect(screenOf(played(openWorker('one-email', undefined, lab), '4'))).toMatch(/↻ wait \(\d+ times\), as before/)
   })
 
   it('does not list a single case', () => {
     const lab = WORKER_LAB.replace('      - say: no crash\n', '')
     const trial = openWorker('one-email', undefined, lab).press('1').play()
     expect(trial.words).toContain('The message came back and looked new.')
-    expect(screenOf(trial)).not.toMatch(/a crash after one step|watch a case/)
+    expect(screenOf(trial)).not.toMatch(/a crash after one step|case 1/)
   })
 
-  it('plays the case in which a lucky routine fails, and then says why', () => {
-    const trial = openWorker().press('1')
-    expect(screenOf(trial)).toMatch(/in each case.* {3}✓ no crash.*▸ ✗ a crash after one step/s)
-    expect(trial.words).not.toContain('came back')
-    expect(trial.play().words).toContain('✗ it is not repeated ✗ The message came back and looked new.')
+  it('waits at the end of a case in which the learner has decided, and calls its pass only a pass so far', () => {
+    const trial = openWorded().press('1')
+    expect(screenOf(trial)).not.toContain('One email')
+    expect(screenOf(trial.play())).toMatch(/✓ 1 no crash.*\? case 2.*✓ One email ━+ so far.*enter next case/s)
+    expect(screenOf(trial)).not.toContain('a crash after')
+    expect(trial.events.filter(({ kind }) => ['goal-reached', 'try-failed'].includes(kind))).toEqual([])
+  })
+
+  it("plays the case in which a lucky routine fails, and then gives its result in the author's words", () => {
+    const trial = played(openWorded(), '1').press('enter')
+    expect(screenOf(trial)).not.toMatch(/came back|Two emails|✗ it is/)
+    expect(screenOf(trial.play())).toMatch(/✗ Two emails ━/)
+    expect(trial.words).toMatch(/✗ it is not repeated Case 2: a crash after one step .*✗ The message came back/)
+    expect(trial.words).toMatch(/↻ You saw the same as in case.1, so you did the same\./)
     expect(reached(trial)).toEqual([])
   })
 
-  it('keeps the digits for choices after a loss, plays the cases with the arrows, and says where a cross comes from', () => {
-    const trial = openWorker().press('1').play()
-    expect(trial.words).not.toContain('(other')
-    expect(trial.press('1').words).toContain('Your choices are made. Press u to choose again.')
-    expect(trial.press('up').play().words).toMatch(/✗ it is not repeated \(other.case\) This case goes well.* Press ↓/)
-    expect(trial.press('down').play().words).toContain('The message came back and looked new.')
+  it('shows the broken step beside a cross, if the author has given no words', () => {
+    expect(screenOf(played(openWorker(), '1 enter'))).toMatch(/✗ it is not repeated ━/)
+  })
+
+  it('flips between the failing case and the one that looked the same, in the same place', () => {
+    const trial = played(openWorded(), '1 enter')
+    const failing = screenOf(trial)
+    expect(screenOf(trial.press('down'))).toMatch(/✓ One email ━+ but case 2 fails/)
+    expect(trial.words).toContain('The message came back and looked new.')
+    expect(screenOf(trial.press('down'))).toBe(failing)
+  })
+
+  it('puts those two cases side by side from 120 columns', () => {
+    const trial = played(openWorded(WIDE), '1 enter')
+    expect(screenOf(trial)).toMatch(/Case 1: no crash +Case 2: a crash after one step/)
+    expect(screenOf(trial)).toMatch(/✓ One email ━+ +✗ Two emails ━/)
+    expect(screenOf(trial)).toMatch(/You saw +message: hello · done: nothing\n +You did +send the email/)
+    expect(screenOf(trial)).not.toContain('↑↓')
+    expect(screenOf(trial.press('t'))).toContain('Tip: What can a crash come between?')
+    expect(screenOf(played(openWorded({ columns: 119, rows: 36 }), '1 enter'))).not.toContain('One email')
+  })
+
+  it('goes back to the decision that did the harm, marks it, and hides the name of the case again', () => {
+    const trial = played(openWorded(), '1 enter enter')
+    expect(screenOf(trial)).toMatch(/▸ case 1.*\? case 2.*You tried 1.*1 send the email \(last try\)/s)
+    expect(screenOf(trial)).not.toContain('a crash after')
+  })
+
+  it('goes back past a later choice that could not have helped', () => {
+    const trial = played(openWorded(), '3 1 enter')
+    expect(screenOf(trial)).toMatch(/✗ No email/)
+    expect(routineOf(trial.press('enter'))).toEqual([])
+  })
+
+  it('spends no key on a case that ends as it did before, and ends a win on the case that used to fail', () => {
+    const trial = played(openWorded(), '1 enter enter 2')
+    expect(screenOf(trial)).toMatch(/✓ 2 a crash after one step.*✓ One email ━+ both cases pass/s)
+    expect(reached(trial)).toHaveLength(1)
+  })
+
+  it('ends a win on the case that the author names', () => {
+    const trial = played(
+      openWorded(undefined, WORDED_LAB.replace('    passed:', '    endsOn: 1\n    passed:')),
+      '2 enter',
+    )
+    expect(screenOf(trial)).toMatch(/\[✓ 1 no crash\].*both cases pass/s)
   })
 
   it('does not call the end of a case the moment of the win', () => {
-    expect(screenOf(openWorker().press('2').play())).toMatch(/\d s +done: case over/)
+    expect(screenOf(played(openWorker(), '2 enter'))).toMatch(/\d s +done: case over/)
   })
 
-  it('is won by a routine that passes every case', () => {
-    const trial = openWorker().press('2').play()
-    expect(trial.words).toContain('The mail server knew the key. Ack last.')
+  it('is won by a routine that passes every case, and shows no tick until that has played', () => {
+    const trial = played(openWorker(), '2').press('enter')
+    expect(trial.words).toContain('○ Send exactly one email')
+    expect(trial.play().words).toContain('The mail server knew the key. Ack last.')
     expect(reached(trial)).toEqual([expect.objectContaining({ goal: 'one-email' })])
   })
 
   it('undoes one choice with u, and all of them with !', () => {
     const opening = screenOf(openWorker())
-    expect(screenOf(openWorker().press('3 1 u'))).toBe(screenOf(openWorker().press('3')))
+    expect(screenOf(openWorker().press('3 1 u'))).toBe(screenOf(played(openWorker(), '3')))
     expect(screenOf(openWorker().press('3 1 !'))).toBe(opening)
   })
 
   it('chooses with the arrows and enter', () => {
-    expect(reached(openWorker().press('down down enter'))).toHaveLength(1)
+    expect(reached(played(openWorker().press('down down'), 'enter enter'))).toHaveLength(1)
   })
 
   it.each(['k', 'p', 'd', 'h', '&', 'y'])('holds %s back until the verdict, and says why', key => {
@@ -108,28 +169,27 @@ describe('a machine that the learner operates', () => {
   })
 
   it('asks again in another case, only where the machine sees something new', () => {
-    const trial = openWorker('no-key').press('2 1')
-    expect(trial.words).toContain('Case 1 went well: no crash. In case 2, you have crashed and restarted.')
-    expect(screenOf(trial)).toMatch(/what you know ─+ case 2 of 3/)
-    expect(screenOf(trial)).toMatch(/done +nothing.*disk +hello is done.*4 skip the write/s)
-    expect(screenOf(trial)).toMatch(/so far +restart after a crash/)
+    const trial = played(openWorker('no-key'), '2 1 enter')
+    expect(screenOf(trial)).toMatch(/✓ 1 no crash.*▸ case 2.*\? case 3/)
+    expect(screenOf(trial)).toMatch(/↻ note the message.*† you crash.*done +nothing.*disk +hello is done.*4 skip/s)
   })
 
-  it('makes a dilemma the goal, once each side of it has been met', () => {
-    const trial = openWorker('no-key').press('1 3').play()
-    expect(trial.words).toContain('not repeated The email went out twice. Press ! to see how another choice fares.')
-    expect(reached(trial.press('! 1 3').play())).toEqual([])
-    expect(trial.press('! 3 1').words).toContain('○ Try for exactly one email')
-    expect(trial.play().words).toContain(
-      '◆ You have found a dilemma either it is not lost or it is not repeated Nobody sent the email. No routine avoids both.',
+  it('treats the first side of a dilemma as any failure, and names both choices once the other is met', () => {
+    const trial = played(openWorker('no-key'), '1 3 enter')
+    expect(trial.words).toMatch(/✓ it is not lost ✗ it is not repeated .*✗ The email went out twice\./)
+    expect(screenOf(trial)).not.toMatch(/dilemma/)
+    expect(reached(played(trial, '! 1 3'))).toEqual([])
+    expect(played(trial, '! 3 1').words).toContain(
+      '◆ You have found a dilemma Either send the write, then ack the message ✗ it is not repeated Or ack the message, then send the write ✗ it is not lost No routine avoids both.',
     )
     expect(reached(trial)).toHaveLength(1)
   })
 
   it('says that a dilemma has been found where the picture hides the words', () => {
-    const trial = openWorker('no-key', { columns: 60, rows: 18 }).press('1 3').play()
-    expect(screenOf(trial)).not.toContain('dilemma')
-    expect(screenOf(trial.press('! 3 1').play())).toContain('You have found a dilemma. Nobody sent the email.')
+    const lab = WORKER_LAB.replace('dilemma: true', 'dilemma: Lose it or repeat it')
+    const trial = played(openWorker('no-key', { columns: 60, rows: 18 }, lab), '1 3 enter')
+    expect(screenOf(trial)).not.toContain('Lose it')
+    expect(screenOf(played(trial, '! 3 1'))).toMatch(/◆ Lose it or repeat it ━+ goal reached/)
   })
 
   it('shows what the machine knows under the words, if its picture does not fit there too', () => {
@@ -145,7 +205,7 @@ describe('a machine that the learner operates', () => {
 
   it('shows nothing of the true run until the verdict, whatever is pressed', () => {
     const keys = [...'abcefgilmnorsvwxzKPDHYU.<,+09', 'tab', 'space', 'left', 'right', 'up', 'end', '>', '?']
-    const trial = openWorker('no-key').press('2 1')
+    const trial = played(openWorker('no-key'), '2 1 enter')
     const { model } = trial
     for (const key of keys) {
       trial.model = model
@@ -156,7 +216,7 @@ describe('a machine that the learner operates', () => {
   })
 
   it('gives a run code that replays the case on the screen', () => {
-    const trial = openWorker().press('1').play().press('y')
+    const trial = played(openWorker(), '1 enter').press('y')
     const { commands, settings, seed } = parseRunCode(trial.copied)
     const { lab, run } = trial.press('escape').lesson
     expect(runLab(lab, { commands, settings, seed }).findings.map(({ name }) => name)).toEqual(['duplicate-applied'])
@@ -166,22 +226,27 @@ describe('a machine that the learner operates', () => {
   it('shows the rows, the choices, the reason and the cases in a panel of 100x14', () => {
     const trial = openWorker('one-email', { columns: 100, rows: 14 })
     expect(screenOf(trial)).toMatch(/message +hello.*1 send the email.*2 send it with a key.*3 ack the message/s)
-    expect(screenOf(trial.press('1').play())).toMatch(/▸ ✗ a crash after one step/)
+    expect(screenOf(played(trial, '1 enter'))).toMatch(/✗ 2 a crash after one step.*✗ it is not repeated ━/s)
     expect(trial.words).toContain('The message came back and looked new.')
   })
 
   it('tells the cases apart in ASCII', () => {
     const trial = withTheme(openWorker(), { unicode: false })
     expect(screenOf(trial)).not.toMatch(/[^\n -~]/)
-    expect(screenOf(trial.press('1').play())).toMatch(
-      /^[\n -~]* \+ no crash[\n -~]*> x a crash after one step[\n -~]*$/,
+    expect(screenOf(played(trial, '1 enter'))).toMatch(
+      /^[\n -~]* \+ 1 no crash +\[x 2 a crash after one step\][\n -~]*$/,
     )
   })
 
   it('gives a screen reader the rows and the verdicts in words', () => {
     const trial = withTheme(openWorker(), { unicode: true, screenReader: true }).press('3')
-    expect(screenOf(trial)).toMatch(/What you know: message: hello; done: acked\.\nSo far: ack the message\.\n +1 send/)
-    expect(screenOf(trial.press('1').play())).toMatch(/ no crash: passed\n +a crash after one step: failed/)
+    expect(screenOf(trial)).toMatch(
+      /case 1 of 2\.\nYour steps: ack the message\.\s+What you know: message: hello; done: acked\./,
+    )
+    expect(screenOf(trial.press('1'))).toContain('Passed, so far: No step is broken.')
+    expect(screenOf(trial.press('enter'))).toMatch(
+      /Case 2 has failed: a crash after one step\.\sFailed: it is not lost/,
+    )
   })
 
   it("keeps the goal under a projector's picture, and no tick beside a dilemma that has been found", () => {
@@ -192,10 +257,10 @@ describe('a machine that the learner operates', () => {
     expect(text()).toMatch(
       /done +sent.*○ Try for exactly one email {2}○ it is not lost {2}○ it is not repeated.*3 ack/s,
     )
-    trial.press('3').play()
+    played(trial, '3 enter')
     expect(text()).toContain('✓ it is not lost  ✗ it is not repeated')
-    trial.press('! 3 1').play()
-    expect(text()).toMatch(/◆ You have found a dilemma {2}either it is not lost {2}or it is not repeated/)
+    played(trial, '! 3 1')
+    expect(text()).toMatch(/◆ You have found a dilemma\n/)
   })
 
   it('tries each choice while the learner reads, which changes nothing that they then see', () => {
@@ -203,6 +268,10 @@ describe('a machine that the learner operates', () => {
     expect(workAhead(trial.lesson)).toBe(true)
     while (workAhead(trial.lesson));
     expect(screenOf(trial.press('1').play())).toBe(screenOf(openWorker().press('1').play()))
+    played(trial, 'enter')
+    expect(workAhead(trial.lesson)).toBe(true)
+    while (workAhead(trial.lesson));
+    expect(screenOf(trial.press('enter'))).toBe(screenOf(played(openWorker(), '1 enter enter')))
   })
 
   it('gives three tips, and then the solution', () => {

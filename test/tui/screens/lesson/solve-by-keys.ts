@@ -3,8 +3,8 @@ import { fnv1a32 } from '../../../../src/engine/kernel/fnv32.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { pressedLetterOf, pressesOf } from '../../../../src/engine/lab/definition/screen-letter.ts'
 import { trialsOfSolution } from '../../../../src/engine/lab/tasks/trial.ts'
+import { keysOfRoutines } from '../../../../src/engine/player/machine/visit.ts'
 import { isPlaying } from '../../../../src/engine/player/playback-state.ts'
-import { digitsOfRoutine } from '../../../../src/engine/player/routine-verdict.ts'
 import { keysOf } from '../../../../src/engine/player/search.ts'
 import { solutionOf } from '../../../../src/engine/player/ways.ts'
 import { isScreenPlaying } from '../../../../src/tui/app/current-screen.ts'
@@ -12,10 +12,11 @@ import { initialExperimentState } from '../../../../src/tui/screens/experiment/o
 import { repeatAttempt } from '../../../../src/tui/screens/experiment/walk.ts'
 import { faultGoalOf } from '../../../../src/tui/screens/lesson/fault-keys.ts'
 
-export const arrive = trial =>
-  (trial.screen.kind === 'experiment' ? isScreenPlaying(trial.model) : isPlaying(trial.lesson.run))
-    ? trial.press('enter')
-    : trial
+export const arrive = trial => {
+  if (trial.screen.kind === 'experiment') return isScreenPlaying(trial.model) ? trial.press('enter') : trial
+  if (trial.lesson.task.motion) return trial.press('space')
+  return isPlaying(trial.lesson.run) ? trial.press('enter') : trial
+}
 
 /**
  * Presses a letter of the page, and the digit that may follow it. If the letter opens the whole list instead, it chooses
@@ -37,14 +38,11 @@ export const pressesOnPage = ({ controls, run }, letters) =>
 export const takeStep = (trial, step) =>
   step === 'wait'
     ? arrive(trial).press('space')
-    : pressOwnKey(trial.screen.kind === 'experiment' ? arrive(trial) : trial, step)
+    : pressOwnKey(trial.screen.kind === 'experiment' || trial.lesson.task.motion ? arrive(trial) : trial, step)
 
 /** The switches, moves and waits that reach a goal of the open page from stop to stop. Null if the stops offer no way. */
 export const stepsToGoal = ({ lesson }, goal) => {
-  if (goal.machine)
-    return trialsOfSolution(lesson.lab, goal)
-      .flatMap(trial => ['!', ...digitsOfRoutine(trial)])
-      .slice(1)
+  if (goal.machine) return keysOfRoutines(trialsOfSolution(lesson.lab, goal)).map(({ key }) => key)
   if (goal.takesFaults)
     return runToCompletion(repeatAttempt(initialExperimentState(lesson), goal.solution)).keys ?? null
   const path = runToCompletion(solutionOf({ ...gameOfPage(lesson, goal), opening: lesson.run }).wait())

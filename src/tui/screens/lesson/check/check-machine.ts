@@ -1,17 +1,17 @@
 import type { Page } from '../../../../course/lesson/page.ts'
-import { runOfTrial } from '../../../../course/play/machine-run.ts'
+import { runOfOpenCase } from '../../../../course/play/machine-run.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import type { DefinitionPath } from '../../../../engine/lab/definition/lab-error.ts'
-import { openSituationOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
+import { decisionsOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
+import { visitOfTrial } from '../../../../engine/player/machine/visit.ts'
 import { lineWidth, plainText } from '../../../terminal/line.ts'
-import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { pageStageOf } from '../page-run.ts'
-import { planStage } from '../page-stage.ts'
+import { showsWholeStage } from '../page-stage.ts'
 import { routineOfPage } from '../tasks/kinds.ts'
 import { numberedControls } from '../tasks/routine-lines.ts'
-import { type RoutineState, taskAtTrial } from '../tasks/routine-state.ts'
+import type { RoutineState } from '../tasks/routine-state.ts'
 
 interface Problem {
   readonly problem: string
@@ -31,11 +31,9 @@ const straySettingOf = ({ startScript, jumpToCondition, offeredKeys, stops, task
 
 const stateAt = (state: RoutineState, trial: Trial): RoutineState => ({
   ...state,
-  run: runOfTrial(trial, currentPageOf(state)),
-  task: taskAtTrial(state.task, trial),
+  run: runOfOpenCase(trial, trial.caseIndex),
+  task: { ...state.task, visit: visitOfTrial(trial) },
 })
-
-const withEarlier = (trial: Trial): readonly Trial[] => [...(trial.previous ? withEarlier(trial.previous) : []), trial]
 
 /** What is wrong with a page on which the learner operates a machine, along the way of its solution. */
 export const findMachineProblems = (page: LessonState): readonly Problem[] => {
@@ -46,15 +44,14 @@ export const findMachineProblems = (page: LessonState): readonly Problem[] => {
   if (stray) return [{ problem: `the goal ${task.goal.id} sets up and stops its own runs; remove ${stray}` }]
   const state = { ...page, task }
   const path = ['goals', lab.goals.indexOf(task.goal)]
-  const trials = trialsOfSolution(lab, task.goal).flatMap(withEarlier)
-  const deciding = trials.filter(openSituationOf)
-  const tooLong = trials
-    .flatMap(trial => numberedControls(stateAt(state, trial), PLAIN_THEME))
+  const deciding = trialsOfSolution(lab, task.goal).flatMap(decisionsOf)
+  const tooLong = deciding
+    .flatMap(trial => numberedControls(stateAt(state, trial)))
     .find(({ text }) => lineWidth(text) > LABEL_COLUMNS)
-  const isTooTall = deciding.some(trial => planStage(pageStageOf(stateAt(state, trial)), layout).controls !== 'rows')
+  const isTooTall = deciding.some(trial => !showsWholeStage(pageStageOf(stateAt(state, trial)), layout))
   return [
     tooLong && {
-      problem: `"${plainText(tooLong.text)}" is longer than the ${LABEL_COLUMNS} columns of a choice or a case; shorten it`,
+      problem: `"${plainText(tooLong.text)}" is longer than the ${LABEL_COLUMNS} columns of a choice; shorten it`,
       labPath: path,
     },
     isTooTall && {

@@ -42,7 +42,7 @@ const tickingOf = (state: LessonState, { progress, theme }: ScreenContext): Less
     const hasNews = hasStopped && pageMessageOf(transition.state, theme) !== null
     return hasNews ? { ...transition, notice: transition.notice ?? null } : transition
   },
-  isPlaying: () => isPlaying(state.run),
+  isPlaying: () => isPlaying(state.run) || kindOf(state).isMoving?.(state) === true,
   isComputing: () => isPreparing(state),
   isComputingForKey: () => state.opening !== undefined,
   run: state.run,

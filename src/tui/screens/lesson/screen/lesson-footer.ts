@@ -21,7 +21,7 @@ import { triesTableOf } from '../page-run.ts'
 import { isPageDone } from '../page-status.ts'
 import { hasTimeBar } from '../run-status.ts'
 import { isPageOfQuestions, kindOf, puzzleOfPage, quizOfPage } from '../tasks/kinds.ts'
-import { situationOnPage } from '../tasks/routine-state.ts'
+import { isOperating } from '../tasks/routine-state.ts'
 import { type LearnerStep, MAKE_A_MOVE, TASK_PRIORITY } from '../tasks/task-kind.ts'
 import { tipLabelOf } from '../tasks/tip-key.ts'
 
@@ -30,7 +30,7 @@ export const tabKeyDestinationInLesson = (state: LessonState, context: ScreenCon
   const page = currentPageOf(state)
   if (!showsRun(page)) return null
   // The map and the timeline would show what the learner's machine cannot know.
-  if (situationOnPage(state)) return layoutOf(context.size).isSideBySide ? null : otherPaneOf(context.focus)
+  if (isOperating(state)) return layoutOf(context.size).isSideBySide ? null : otherPaneOf(context.focus)
   const isStageShown = layoutOf(context.size).isSideBySide || context.focus === 'stage'
   const hidesTries =
     stageMode === 'default' && triesTableOf(state) !== null && stagePlanOf(state, context).triesRows === 0

@@ -5,6 +5,7 @@ import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
 import { restartGame } from '../../../../engine/player/game.ts'
 import { canPause, redo } from '../../../../engine/player/lab-keys.ts'
+import { casesToCompareOf } from '../../../../engine/player/machine/visit.ts'
 import { isComputing } from '../../../../engine/player/playback-state.ts'
 import { goBack } from '../../../../engine/player/ways.ts'
 import {
@@ -48,6 +49,7 @@ import { faultGoalOf, faultHintsOf, faultKeys } from '../fault-keys.ts'
 import { withReplyToIdleKey } from '../idle-key.ts'
 import { isMoveKey, type LessonState, offeredKeyFor } from '../lesson-state.ts'
 import { letterRowsOf } from '../letter-rows.ts'
+import { casesSideBySide } from '../machine/side-by-side.ts'
 import {
   canLeaveWhileOpening,
   changeRun,
@@ -66,6 +68,7 @@ import { isMidRun } from '../page-status.ts'
 import { whatIfHintOf, whatIfOfPage, whyWhatIfIsClosed } from '../page-what-if.ts'
 import { hasTimeBar, hasUnplayedScript, isPageLive } from '../run-status.ts'
 import { isPageOfQuestions, kindOf, TASK_KEYS, unplayedPredictionOf } from '../tasks/kinds.ts'
+import { settledVerdictOf } from '../tasks/routine-state.ts'
 import { skipHintOf } from '../tasks/task-kind.ts'
 import { tipsShownOf } from '../tips.ts'
 import { turnPage } from '../turn-page.ts'
@@ -195,7 +198,11 @@ const letterKeysOf = (state: LessonState): PageTable =>
     press: (_, { progress }, key) => pressLessonLabKey(state, offeredKeyFor(state, key)!, progress),
   })
 
+const showsAllCasesToCompare = (state: LessonState, { size, theme }: ScreenContext): boolean =>
+  casesSideBySide(state, size, theme) !== null && casesToCompareOf(settledVerdictOf(state)!).length === 2
+
 const OWN_KEYS: PageTable = [
+  { keys: UP_DOWN, when: showsAllCasesToCompare, whyNot: () => 'Both cases are on the screen.' },
   when(state => hasSwitches(state) && takesRunKeys(state), SWITCH_KEYS),
   within(
     state => state,

@@ -21,6 +21,7 @@ import { controlsAcrossOf, drawControls } from '../draw-controls.ts'
 import { fullWidthPageLines } from '../full-width-page.ts'
 import type { FurtherKeys } from '../further-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
+import { casesSideBySide } from '../machine/side-by-side.ts'
 import { drawNumberedControls, numberedControlsAcross } from '../numbered-controls.ts'
 import { pageWordsOf, stagePlanOf, wideVerdictOf } from '../page-frame.ts'
 import { fitPage } from '../page-lines.ts'
@@ -31,7 +32,7 @@ import { showsSolvedText } from '../page-state.ts'
 import { isMidRun } from '../page-status.ts'
 import { answerOfPage, kindOf, questionsOfPage, quizOfPage, unplayedPredictionOf } from '../tasks/kinds.ts'
 import { questionHeadingOf } from '../tasks/questions.ts'
-import { situationOnPage } from '../tasks/routine-state.ts'
+import { settledVerdictOf, situationOnPage } from '../tasks/routine-state.ts'
 import { searchForTip } from '../tips.ts'
 
 /** What a lesson's page puts where, before anything is scrolled. */
@@ -58,7 +59,8 @@ const MIN_ROWS_ABOVE_CONTROLS = 7
 
 const textIdOf = (state: LessonState): string => {
   const { lesson, page, opening } = state
-  const isExplained = showsSolvedText(state) || kindOf(state).isExplained?.(state) === true
+  const isExplained =
+    showsSolvedText(state) || settledVerdictOf(state) !== null || kindOf(state).isExplained?.(state) === true
   return [lesson.id, page, opening !== undefined, isExplained].join(' ')
 }
 
@@ -90,7 +92,8 @@ const pictureUnderQuestion = (state: LessonState, layout: Layout, { theme }: Scr
   const asks = isDeciding || unplayedPredictionOf(state) !== null
   if (layout.isSideBySide || theme.screenReader || layout.rows < 1 || !asks) return []
   const stage = pageStageOf(state)
-  const fitting = (isDeciding ? [stage, { ...stage, showList: [] }] : [stage])
+  const { machine } = stage
+  const fitting = (machine ? [stage, { ...stage, showList: [], machine: { ...machine, strip: null } }] : [stage])
     .map(one => layOutPageStage(one, layout, theme))
     .find(({ height }) => height > 0 && height <= layout.rows)
   return fitting ? [blankLine, ...fitting.draw(0).slice(0, fitting.height)] : []
@@ -109,7 +112,7 @@ const textOfRun = (state: LessonState, context: ScreenContext, layout: Layout): 
     rows: needsLastRow ? rows : rows - rowsAboveKeys(layout),
     scrolledTitle: titleAboveRest(line(nameOfPage(state.lesson, currentPageOf(state)), 'title'), layout.proseColumns),
     ...(unplayedPredictionOf(state) && { use: 'question' }),
-    ...(isPlaying(state.run) && isMidRun(state) && { use: 'commentary' }),
+    ...((kindOf(state).isMoving?.(state) || (isPlaying(state.run) && isMidRun(state))) && { use: 'commentary' }),
   }
 }
 
@@ -195,6 +198,11 @@ const computeView = (state: LessonState, context: ScreenContext, notice: string 
     const columns = bodyColumnsOf(size)
     const scrolledTitle = titleAboveRest(line(page.title, 'strong'), columns)
     return { text: { ...text, lines: fullWidthPageLines(page, context), scrolledTitle, use: 'article' }, columns }
+  }
+  const pair = casesSideBySide(state, size, theme)
+  if (pair) {
+    const hidden = { ...text, lines: [], isHidden: true }
+    return { text: hidden, columns: layout.proseColumns, timeline: pair, keptStageRows: pair.length }
   }
   if (!state.opening && !questions) return viewOfRun(state, context, notice)
   const quiz = state.opening ? null : quizOfPage(state)

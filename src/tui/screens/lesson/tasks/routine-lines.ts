@@ -1,180 +1,114 @@
-import { formatCount } from '../../../../engine/kernel/plural.ts'
+// The words of a machine's page: its checklist, its choices, and what it says about the cases.
+
+import { currentPageOf } from '../../../../course/play/page-position.ts'
 import type { GoalPart } from '../../../../engine/lab/definition/tasks.ts'
-import { labelOfChoice, type Situation } from '../../../../engine/lab/run/situation.ts'
-import { capitalise } from '../../../../engine/lab/story/sentence.ts'
-import { breaksStep, isStepKept, openSituationOf, resultOf, type Trial } from '../../../../engine/lab/tasks/trial.ts'
-import { numberedChoicesOf } from '../../../../engine/player/routine-verdict.ts'
-import type { Panel } from '../../../stage/panel.ts'
-import { drawPanelHeading } from '../../../stage/story-rows.ts'
-import { type Line, line } from '../../../terminal/line.ts'
+import { breaksStep, isStepKept } from '../../../../engine/lab/tasks/trial.ts'
+import { choicesFrom, labelIn, type Twin } from '../../../../engine/player/machine/steps.ts'
+import type { ChoosingVisit, JudgedVisit } from '../../../../engine/player/machine/visit.ts'
+import { numberedChoicesOf, resultInWords } from '../../../../engine/player/routine-verdict.ts'
+import { type Line, line, lineWidth } from '../../../terminal/line.ts'
 import { sanitizeLine } from '../../../terminal/sanitize.ts'
 import type { Theme } from '../../../terminal/theme.ts'
-import { stringWidth } from '../../../terminal/width.ts'
-import { wrapAfterPrefix } from '../../../terminal/wrap-text.ts'
-import { stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
+import { aloud, oneOf, paragraphs, spaced, stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
 import { hasNumericOption } from '../../../widgets/prose/numbered-options.ts'
-import { textLine } from '../../../widgets/prose/prose-lines.ts'
+import type { Layout } from '../../../widgets/screen/layout.ts'
 import { conditionMark, stepWords, unbroken } from '../checklist.ts'
-import { casesToWatchOf, type JudgedTask, type RoutineState, showsFoundDilemma } from './routine-state.ts'
+import { caseHeading, hasOneCase } from '../machine/case-lines.ts'
+import { labelOfStep } from '../machine/step-lines.ts'
+import { showsSolvedText } from '../page-state.ts'
+import { solvedPaneOf } from './goal.ts'
+import { openChoiceOf, type RoutineState, settledVerdictOf } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
-const labelIn = (trial: Trial, choice: string): string =>
-  sanitizeLine(labelOfChoice(trial.goal.machine, choice, resultOf(trial).session))
+/** What the learner chose here in the try that failed. */
+const lastChoiceOf = ({ lastTry, situation }: ChoosingVisit): string | undefined =>
+  lastTry.routine.find(rule => rule.situation === situation.id)?.choice
 
-const MAX_RECALLED_STEPS = 3
-export const DILEMMA_FOUND = 'You have found a dilemma'
-const TITLE = 'what you know'
-const RECALL_HEADING = 'so far'
-
-const byHandIn = (trial: Trial) => resultOf(trial).session.world.nodes[trial.goal.machine.node]?.byHand
-
-/**
- * Only those since the machine last started, because a crash wipes its memory. None before the first choice, when they
- * would read as the learner's.
- */
-const stepsTakenIn = (trial: Trial): readonly string[] => {
-  if (trial.previous === null) return []
-  const { taken = [], hasCrashed } = byHandIn(trial) ?? {}
-  const starts = [...taken.keys()].filter(index => taken[index] !== taken[index - 1])
-  const steps = starts.map((start, index) => {
-    const times = (starts[index + 1] ?? taken.length) - start
-    return `${labelIn(trial, taken[start]!)}${times > 1 ? ` (${times} times)` : ''}`
-  })
-  return hasCrashed ? ['restart after a crash', ...steps] : steps
+export const numberedControls = (state: RoutineState): readonly NumberedControl[] => {
+  const visit = openChoiceOf(state)
+  if (visit === null) return []
+  const choices = numberedChoicesOf(visit.trial)
+  const labels = choices.map(({ choice }) => sanitizeLine(labelIn(visit.trial, choice)))
+  return choices.map(({ digit, choice }, index) => ({
+    key: `${digit}${hasNumericOption(labels) ? ')' : ''}`,
+    text: line(labels[index]!),
+    ...(choice === lastChoiceOf(visit) && { note: 'last try' }),
+  }))
 }
 
-const ruledStepsIn = (trial: Trial): number => resultOf(trial).session.operator!.ruledStepCount
-
-/** What has happened between the learner's last choice and the open one. Null if that needs no explanation. */
-export const describeSinceLastChoice = (trial: Trial): string | null => {
-  const { previous, caseIndex, results, goal } = trial
-  if (previous === null) return null
-  const ended = previous.caseIndex
-  if (ended === caseIndex) {
-    const repeats = ruledStepsIn(trial) - ruledStepsIn(previous) - 1
-    if (repeats === 0) return null
-    return `Where things looked as before, your choice was repeated for you: ${formatCount(repeats, 'more step')}.`
-  }
-  const outcome = results[ended]!.kind === 'passed' ? 'went well' : 'failed'
-  const past = `Case ${ended + 1} ${outcome}: ${goal.machine.cases[ended]!.description}.`
-  const now = `In case ${caseIndex + 1}, you`
-  if (byHandIn(trial)?.hasCrashed) return `${past} ${now} have crashed and restarted.`
-  return ruledStepsIn(trial) === 0 ? `${past} ${now} start afresh.` : `${past} ${now} have done the same so far.`
+export const headingOfControls = (state: RoutineState, { glyph }: Theme): Words => {
+  const visit = openChoiceOf(state)
+  if (visit === null) return null
+  const last = numberedChoicesOf(visit.trial).find(({ choice }) => choice === lastChoiceOf(visit))
+  const question = line(last ? `You tried ${last.digit}. What do you do now? ` : 'What do you do? ', 'highlight')
+  return aloud([question], ({ columns }) => [
+    [...question, ...line(glyph.horizontal.repeat(Math.max(0, columns - lineWidth(question) - 1)), 'dim')],
+  ])
 }
 
-/** The machine's own view. What has changed since the learner's last choice stands out. */
-export const situationPanel = (trial: Trial, { rows }: Situation): Panel => {
-  const { previous, goal, caseIndex, results } = trial
-  const place = results.length > 1 ? `case ${caseIndex + 1} of ${results.length}` : ''
-  const before = previous && openSituationOf(previous)?.rows
-  const headings = [RECALL_HEADING, ...goal.machine.knows.map(({ heading }) => sanitizeLine(heading))]
-  const headingColumns = Math.max(...headings.map(heading => stringWidth(heading)))
-  const rowOf = (heading: string, text: Line, columns: number): readonly Line[] =>
-    wrapAfterPrefix(line(`  ${heading}${' '.repeat(headingColumns - stringWidth(heading))}  `, 'dim'), text, columns)
-  const rowLines = (columns: number): readonly Line[] =>
-    rows.flatMap(({ heading, text }) => {
-      const isNew = before && !before.some(row => row.heading === heading && row.text === text)
-      const value = textLine(text, isNew ? 'accent' : 'strong')
-      return rowOf(sanitizeLine(heading), value, columns)
-    })
-  const taken = stepsTakenIn(trial)
-  /** The latest steps that fit. */
-  const recallLines = (count: number, columns: number, room: number): readonly Line[] => {
-    if (count === 0) return []
-    const lines = taken.slice(-count).flatMap((step, index) => {
-      const text = index === 0 && count < taken.length ? `... ${step}` : step
-      return rowOf(index === 0 ? RECALL_HEADING : '', line(text, 'dim'), columns)
-    })
-    return lines.length <= room ? lines : recallLines(count - 1, columns, room)
-  }
-  return {
-    heightRange: columns => {
-      const min = 1 + Math.max(goal.machine.knows.length, rowLines(columns).length)
-      return { min, ideal: min + MAX_RECALLED_STEPS, max: min + MAX_RECALLED_STEPS }
-    },
-    draw: (columns, height, theme) => {
-      const known = [drawPanelHeading(TITLE, place, columns, theme), ...rowLines(columns)].slice(0, height)
-      return [...known, ...recallLines(taken.length, columns, height - known.length)]
-    },
-    describe: () => [
-      line(`${capitalise(TITLE)}: ${rows.map(({ heading, text }) => sanitizeLine(`${heading}: ${text}`)).join('; ')}.`),
-      ...(taken.length === 0 ? [] : [line(`${capitalise(RECALL_HEADING)}: ${taken.join('; ')}.`)]),
-    ],
-  }
+/** The cases that have gone by without a key since the learner's last choice. Null if there are none. */
+export const describePassedCases = ({ trial: { results, goal }, passedOver }: ChoosingVisit): string | null =>
+  passedOver
+    .map(index => `Case ${index + 1} has ${results[index]!.kind}: ${goal.machine.cases[index]!.description}.`)
+    .join(' ') || null
+
+/** `where` names the other case, or says "both". */
+export const sameViewLine = ({ isSame }: Twin, where: string, { glyph }: Theme): Line => {
+  const view = `saw the same ${where === 'both' ? '' : 'as '}in ${where}`
+  return line(
+    `${glyph.again} ${isSame ? `You ${view}, so you did the same.` : `Where you ${view}, you did the same.`}`,
+    'accent',
+  )
 }
 
-const CASE_RESULTS = { passed: true, failed: false, asks: undefined } as const
-
-/** Without it, the cases would read as marks on the choices, whose place they take. */
-export const headingOfControls = ({ task }: RoutineState): string | null =>
-  task.phase === 'judged' && casesToWatchOf(task.trial).length > 0 ? 'your choices in each case (↑↓):' : null
-
-/** The choices while the learner operates the machine, and after the verdict the cases. */
-export const numberedControls = ({ task }: RoutineState, theme: Theme): NumberedControl[] => {
-  if (task.phase === 'opening') return []
-  const { trial, goal } = task
-  if (task.phase === 'choosing') {
-    const choices = numberedChoicesOf(trial)
-    const labels = choices.map(({ choice }) => labelIn(trial, choice))
-    return choices.map(({ digit }, index) => ({
-      key: `${digit}${hasNumericOption(labels) ? ')' : ''}`,
-      text: line(labels[index]!),
-    }))
-  }
-  const { shownCase } = task
-  return casesToWatchOf(trial).map(({ kind }, index) => {
-    const description = sanitizeLine(goal.machine.cases[index]!.description)
-    const text = theme.screenReader
-      ? line(`${description}: ${kind === 'asks' ? 'undecided' : kind}${index === shownCase ? ', shown' : ''}`)
-      : [...conditionMark(CASE_RESULTS[kind], theme), ...line(description, index === shownCase ? 'selected' : 'plain')]
-    return { key: index === shownCase && !theme.screenReader ? theme.glyph.now : ' ', text }
-  })
+/** One side of a dilemma, by the choices that set it apart from the others. */
+export const hornLine = ({ horns }: JudgedVisit, index: number): Line => {
+  const { trial } = horns[index]!
+  const parting = trial.routine.findIndex(({ choice }, at) =>
+    horns.some(other => other.trial.routine[at]?.choice !== choice),
+  )
+  const choices = choicesFrom(trial, Math.max(0, parting)).map(labelOfStep)
+  return [...line(index === 0 ? 'Either ' : 'Or ', 'accent'), ...line(choices.join(', then '), 'strong')]
 }
 
-/** A cross that another case has earned would look false beside the picture, so it says so. */
-const describeStep = (step: GoalPart, { trial, shownCase }: JudgedTask): string => {
-  const breaks = trial.results.map(result => breaksStep(result, step))
-  return breaks.includes(true) && !breaks[shownCase] ? `${step.description} (other\u00a0case)` : step.description
-}
+const hornWords = (visit: JudgedVisit, theme: Theme): Words =>
+  stacked(
+    ...visit.horns.flatMap(({ trial, caseIndex }, index) => [
+      wrapped(hornLine(visit, index)),
+      wrapped(line(resultInWords(trial, caseIndex)), [...line('  '), ...conditionMark(false, theme)]),
+    ]),
+  )
 
-/**
- * No step has a mark before the verdict, because that would tell what the machine cannot know. A dilemma is found by
- * failing, so it gets a headline of its own instead of a tick beside the damage.
- */
+/** A case that the learner has not seen earns no cross. */
+const isStepMet = ({ trial, casesSeen }: JudgedVisit, step: GoalPart): boolean | undefined =>
+  trial.results.slice(0, casesSeen).some(result => breaksStep(result, step))
+    ? false
+    : isStepKept(trial, step) || undefined
+
+/** No step has a mark before the verdict, because that would tell what the machine cannot know. */
 const checklistOf = (state: RoutineState, theme: Theme) => {
-  const { task } = state
-  const { goal, isReached } = task
-  if (showsFoundDilemma(state))
-    return {
-      mark: line(`${theme.glyph.note} `, 'accent'),
-      headline: DILEMMA_FOUND,
-      steps: goal.parts.map(({ description }, index) => ({
-        mark: line(index ? 'or ' : 'either ', 'dim'),
-        description,
-      })),
-    }
-  const judged = task.phase === 'judged' ? task : null
-  const hasFailed = judged !== null && resultOf(judged.trial).kind === 'failed'
+  const { goal, isReached, motion } = state.task
+  const visit = settledVerdictOf(state)
+  // A dilemma is found by failing, so it gets a mark of its own instead of a tick beside the damage.
+  if (visit?.outcome === 'dilemma-found')
+    return { mark: line(`${theme.glyph.note} `, 'accent'), headline: 'You have found a dilemma', steps: [] }
   return {
-    mark: conditionMark((isReached && !hasFailed) || undefined, theme),
+    mark: conditionMark((isReached && !motion && visit?.outcome !== 'lost') || undefined, theme),
     headline: goal.description,
     steps: goal.parts.map(part => ({
-      mark: conditionMark(judged ? isStepKept(judged.trial, part) : undefined, theme),
-      description: judged ? describeStep(part, judged) : part.description,
+      mark: conditionMark(visit ? isStepMet(visit, part) : undefined, theme),
+      description: part.description,
     })),
   }
 }
 
-export const routineHeadline = (state: RoutineState, theme: Theme): Words => {
+const headlineOf = (state: RoutineState, theme: Theme): Words => {
   const { mark, headline } = checklistOf(state, theme)
   return wrapped(line(headline, 'strong'), mark)
 }
 
 export const routineGoalWords = (state: RoutineState, theme: Theme): Words =>
-  stacked(
-    routineHeadline(state, theme),
-    ...checklistOf(state, theme).steps.map(step => stepWords(step.mark, step, true)),
-  )
+  stacked(headlineOf(state, theme), ...checklistOf(state, theme).steps.map(step => stepWords(step.mark, step, true)))
 
 export const routineChecklistLine = (state: RoutineState, theme: Theme): Line => {
   const { mark, headline, steps } = checklistOf(state, theme)
@@ -183,4 +117,26 @@ export const routineChecklistLine = (state: RoutineState, theme: Theme): Line =>
     ...line(headline, 'strong'),
     ...steps.flatMap(step => [...line('\u00a0 '), ...unbroken([...step.mark, ...line(step.description)])]),
   ]
+}
+
+/** After a verdict, the words are about the verdict. The page's own text returns with the next try. */
+export const verdictPaneOf = (state: RoutineState, layout: Layout, theme: Theme): Words => {
+  const visit = settledVerdictOf(state)
+  if (visit === null) return null
+  const { trial, outcome, twin } = visit
+  const title = wrapped(line(currentPageOf(state).title, 'title'))
+  const checklist = routineGoalWords(state, theme)
+  if (outcome === 'won')
+    return solvedPaneOf(state, headlineOf(state, theme), checklist, layout) ?? spaced(title, checklist)
+  if (outcome === 'dilemma-found') {
+    const horns = hornWords(visit, theme)
+    return showsSolvedText(state)
+      ? solvedPaneOf(state, horns, stacked(checklist, horns), layout)
+      : paragraphs(title, checklist, horns)
+  }
+  const story = stacked(
+    !hasOneCase(trial) && wrapped(caseHeading(visit)),
+    twin && wrapped(sameViewLine(twin, `case\u00a0${twin.caseIndex + 1}`, theme)),
+  )
+  return layout.isLow ? oneOf(stacked(checklist, story), checklist) : spaced(title, checklist, story)
 }

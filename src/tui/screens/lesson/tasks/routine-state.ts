@@ -1,58 +1,54 @@
 import type { TaskOf } from '../../../../course/play/task.ts'
 import type { Situation } from '../../../../engine/lab/run/situation.ts'
-import { openSituationOf, type Trial } from '../../../../engine/lab/tasks/trial.ts'
+import type { ChoosingVisit, JudgedVisit, TriedCase, Visit } from '../../../../engine/player/machine/visit.ts'
+import type { Motion } from '../machine/motion.ts'
 import type { PageState } from '../page-state.ts'
 
-export interface RoutineBase extends Omit<TaskOf<'routine'>, 'trial'> {
+export interface RoutineBase extends TaskOf<'routine'> {
   /** It stays so, even on a later visit. */
   readonly isReached: boolean
-  /** In a dilemma, the indexes of the steps that some routine has kept. */
-  readonly keptSteps: readonly number[]
   readonly tipsShown: number
+  /** What is playing. The page shows its `visit` only afterwards. */
+  readonly motion: Motion | null
+  /** The case to which the learner has flipped after the verdict. */
+  readonly flippedTo: TriedCase | null
 }
 
-/** The learner has a decision to make. */
-export interface ChoosingTask extends RoutineBase {
-  readonly phase: 'choosing'
-  readonly trial: Trial
-  readonly situation: Situation
+export interface OpenedRoutineTask<At extends Visit = Visit> extends RoutineBase {
+  readonly visit: At
 }
 
-/** Every case has been tried as far as the routine leads. */
-export interface JudgedTask extends RoutineBase {
-  readonly phase: 'judged'
-  readonly trial: Trial
-  /** The index of the case on the stage. */
-  readonly shownCase: number
-}
-
-export type OpenedRoutineTask = ChoosingTask | JudgedTask
-
-export type RoutineTask = OpenedRoutineTask | (RoutineBase & { readonly phase: 'opening'; readonly trial: null })
-
-export const taskAtTrial = (
-  { kind, goal, isReached, keptSteps, tipsShown }: RoutineBase,
-  trial: Trial,
-): OpenedRoutineTask => {
-  const common = { kind, goal, isReached, keptSteps, tipsShown, trial: Object.freeze(trial) }
-  const situation = openSituationOf(trial)
-  return situation
-    ? { ...common, phase: 'choosing', situation }
-    : { ...common, phase: 'judged', shownCase: trial.caseIndex }
-}
+/** Without a visit, the page is still opening. */
+export type RoutineTask = OpenedRoutineTask | (RoutineBase & { readonly visit: null })
 
 export type RoutineState = PageState<RoutineTask>
 
-/** What the learner has to decide now. Null on any other page, and once there is a verdict. */
-export const situationOnPage = ({ task }: PageState): Situation | null =>
-  task.kind === 'routine' && task.trial !== null ? openSituationOf(task.trial) : null
+const routineIn = ({ task }: PageState): RoutineTask | null => (task.kind === 'routine' ? (task as RoutineTask) : null)
 
-export const showsFoundDilemma = ({ task, verdict }: PageState): boolean =>
-  task.kind === 'routine' && task.goal.machine.isDilemma && verdict?.kind === 'solved'
+/** The decision that is on the screen. A motion in the same case does not hide it. */
+export const openChoiceOf = (state: PageState): ChoosingVisit | null => {
+  const { visit, motion } = routineIn(state) ?? {}
+  if (visit?.phase !== 'choosing') return null
+  return motion && motion.scenes[0]!.caseIndex !== visit.trial.caseIndex ? null : visit
+}
 
-/** A single case is the whole story, so it is not listed. */
-export const casesToWatchOf = ({ results }: Trial): Trial['results'] => (results.length > 1 ? results : [])
+/** What the learner has to decide now. Null on any other page. */
+export const situationOnPage = (state: PageState): Situation | null => openChoiceOf(state)?.situation ?? null
+
+/** The verdict, once the cases that lead to it have played. */
+export const settledVerdictOf = (state: PageState): JudgedVisit | null => {
+  const { visit, motion } = routineIn(state) ?? {}
+  return visit?.phase === 'judged' && !motion ? visit : null
+}
+
+/** Whether the page is a machine's, and has no verdict yet. */
+export const isOperating = (state: PageState): boolean => Boolean(routineIn(state)?.visit) && !settledVerdictOf(state)
+
+export const shownCaseOf = ({ visit, flippedTo }: OpenedRoutineTask): TriedCase =>
+  flippedTo ?? { trial: visit.trial, caseIndex: visit.phase === 'choosing' ? visit.trial.caseIndex : visit.caseIndex }
 
 /** Why the keys that would show or change the whole run have to wait. Null unless the learner operates a machine. */
-export const whyRunIsHidden = (state: PageState): string | null =>
-  situationOnPage(state) && 'You know only what this machine knows. Choose first, and then press that again.'
+export const whyRunIsHidden = (state: PageState): string | null => {
+  if (situationOnPage(state)) return 'You know only what this machine knows. Choose first, and then press that again.'
+  return isOperating(state) ? 'That has to wait for the verdict. Press enter to go on.' : null
+}

@@ -32,6 +32,8 @@ export const TASK_PRIORITY = 8
 export interface NumberedControl {
   readonly key: string
   readonly text: Line
+  /** Follows the text if there is room. */
+  readonly note?: string
 }
 
 /** What the learner has to do next: make a move, turn a switch, let the run play, or press one of the task's digits. */
@@ -105,7 +107,9 @@ export interface TaskKind<Task extends ResolvedTask> {
   beforeMove?(state: PageState<Task>): TaskTransition<Task>
   /** `switched` is the run with the switch's new value. */
   onSwitched?(state: PageState<Task>, knob: Knob, switched: StageRun): TaskTransition<Task>
-  onTick?(state: PageState<Task>, elapsedMs: number, progress: Progress): TaskTransition<Task>
+  onTick?(state: PageState<Task>, elapsedMs: number, progress: Progress): TaskTransition<Task> | null
+  /** Whether the task needs a tick for each frame, although the page's run stands still. */
+  isMoving?(state: PageState<Task>): boolean
   /** Finishes at once what `onTick` computes in slices, because a key is about to act on the run. */
   finishComputing?(state: PageState<Task>): PageState<Task>
   /** Called whenever the page itself has changed the run. */
@@ -122,7 +126,7 @@ export interface TaskKind<Task extends ResolvedTask> {
   /** What the stage shows, if that is not the page's run. */
   stage?(state: PageState<Task>, usual: PageStage): PageStage
   controls?(state: PageState<Task>, theme: Theme): readonly NumberedControl[]
-  headingOfControls?(state: PageState<Task>): string | null
+  headingOfControls?(state: PageState<Task>, theme: Theme): Words
   /** Takes the place of the verdict. */
   feedback?(state: PageState<Task>): string | null
   /** What to press next, before the word "space". An empty text means that there is no prompt. */

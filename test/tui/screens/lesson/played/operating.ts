@@ -18,9 +18,9 @@ const SCREENS = [
 ]
 
 /** What the learner needs in order to decide, or to pick a case, and cannot see. */
-export const hiddenOn = ({ lesson, model, rows }) => {
+export const hiddenOn = ({ lesson, rows }) => {
   const screen = rows.join('\n').replaceAll('\u00a0', ' ').replace(/ +/g, ' ')
-  const controls = numberedControls(lesson, model.theme).map(({ key, text }) => `${key} ${plainText(text)}`.trim())
+  const controls = numberedControls(lesson).map(({ key, text }) => `${key} ${plainText(text)}`.trim())
   const headings = situationOnPage(lesson)?.rows.map(({ heading }) => heading) ?? []
   return [...headings, ...controls].filter(text => !screen.includes(text))
 }
@@ -56,7 +56,8 @@ export const testOperating = (id, pages) => {
     const trial = new Trial(bundledCourse).openPage(id, page)
     const { lesson, lab, task, page: index } = trial.lesson
     const notes = describeKeysToGoal(lesson, lab, lesson.pages[index], task.goal)
-    expect(isReached(trial.press(notes.match(/(?<=ress |then )\d(?= \(| again)|!(?=,)/g).join(' '))), notes).toBe(true)
+    for (const key of notes.match(/(?<=ress |then )(\d(?= \(| again)|enter)|!(?=,)/g)) arrive(trial.press(key))
+    expect(isReached(trial), notes).toBe(true)
     const other = arrive(new Trial(bundledCourse).openPage(id, page).press('1'))
     for (let presses = 0; presses < 5 && !isReached(other); presses++) arrive(other.press('t'))
     expect(isReached(other)).toBe(true)

@@ -1,0 +1,102 @@
+import type { ShowEntry } from '../../../../course/lesson/page.ts'
+import { runOfOpenCase } from '../../../../course/play/machine-run.ts'
+import type { OperatedMachine } from '../../../../engine/lab/definition/tasks.ts'
+import { openSituationOf, resultOf } from '../../../../engine/lab/tasks/trial.ts'
+import { toldStepsOf } from '../../../../engine/player/machine/steps.ts'
+import type { ChoosingVisit, JudgedVisit, TriedCase } from '../../../../engine/player/machine/visit.ts'
+import { stageRunAt } from '../../../../engine/player/stage-run.ts'
+import { storyViewOf } from '../../../stage/stage.ts'
+import { paragraphs, stacked, type Words } from '../../../widgets/prose/forms.ts'
+import type { PageStage } from '../page-stage.ts'
+import { type OpenedRoutineTask, shownCaseOf } from '../tasks/routine-state.ts'
+import { nameBesideStrip, noteOfWin, resultOfCase, resultOfDilemma, resultRow, stripOfCases } from './case-lines.ts'
+import { type Motion, sessionInMotion } from './motion.ts'
+import { knowledgeWords, stepWords } from './step-lines.ts'
+
+const NO_RUNS: readonly never[] = []
+
+/** The author's own view, or else the page's panels in fog. */
+const showListInFog = ({ picture, fog }: OperatedMachine, usual: PageStage): readonly ShowEntry[] => {
+  if (picture !== null) return [`panel=${picture}`]
+  return fog === null ? [] : usual.showList.filter(entry => entry.startsWith('panel='))
+}
+
+const choosingStage = ({ trial, situation }: ChoosingVisit, usual: PageStage): PageStage => {
+  const { goal, caseIndex, previous } = trial
+  const before = previous?.caseIndex === caseIndex ? openSituationOf(previous) : null
+  return {
+    ...usual,
+    showList: showListInFog(goal.machine, usual),
+    viewpoint: { machine: goal.machine, isOpen: true },
+    machine: {
+      strip: stripOfCases({ trial, shown: [caseIndex], over: caseIndex, named: caseIndex }),
+      result: null,
+      rows: paragraphs(stepWords(toldStepsOf(trial, caseIndex), caseIndex), knowledgeWords(trial, situation, before)),
+      isChoosing: true,
+    },
+  }
+}
+
+/** The fog has lifted. `result` is null while the case plays, and `untilUs` is then the moment on the stage. */
+const liftedStage = (
+  { trial, caseIndex }: TriedCase,
+  over: number,
+  result: Words,
+  usual: PageStage,
+  untilUs?: number,
+): PageStage => {
+  const strip = { trial, shown: [caseIndex], over, named: Math.max(over, caseIndex + 1) }
+  return {
+    ...usual,
+    viewpoint: { machine: trial.goal.machine, isOpen: false },
+    machine: {
+      strip: stripOfCases(strip),
+      result: stacked(nameBesideStrip(strip), result),
+      rows: stepWords(toldStepsOf(trial, caseIndex, untilUs), caseIndex),
+      isChoosing: false,
+    },
+  }
+}
+
+/** A wrong routine must never look right, so a pass says so while other cases remain. */
+const endedStage = (shown: TriedCase, usual: PageStage): PageStage => {
+  const { trial, caseIndex } = shown
+  const isLastOfWin = resultOf(trial).kind === 'passed' && caseIndex === trial.caseIndex
+  const note = trial.results[caseIndex]!.kind === 'passed' && !isLastOfWin ? 'so far' : undefined
+  return liftedStage(shown, caseIndex + 1, resultRow(resultOfCase(shown, note)), usual)
+}
+
+/** The result of a case once the routine has its verdict. */
+const judgedResultOf = ({ outcome, caseIndex }: JudgedVisit, shown: TriedCase): Words => {
+  const hasPassed = shown.trial.results[shown.caseIndex]!.kind === 'passed'
+  const note = outcome === 'won' ? noteOfWin(shown.trial) : hasPassed ? `but case ${caseIndex + 1} fails` : undefined
+  return resultRow(resultOfCase(shown, note))
+}
+
+const judgedStage = (visit: JudgedVisit, shown: TriedCase, usual: PageStage): PageStage => {
+  const result = judgedResultOf(visit, shown)
+  return visit.outcome === 'dilemma-found'
+    ? liftedStage(shown, shown.caseIndex + 1, stacked(result, resultRow(resultOfDilemma(shown.trial))), usual)
+    : liftedStage(shown, visit.casesSeen, result, usual)
+}
+
+const stageInMotion = ({ visit }: OpenedRoutineTask, motion: Motion, usual: PageStage): PageStage => {
+  const { trial } = visit
+  const { caseIndex } = motion.scenes[0]!
+  const session = sessionInMotion(trial, motion)
+  const run = session ? stageRunAt(session, usual.run.setupEndUs) : runOfOpenCase(trial, caseIndex)
+  const moving = { ...usual, run, story: storyViewOf(run) }
+  if (visit.phase === 'choosing' && caseIndex === trial.caseIndex) return choosingStage(visit, moving)
+  return session
+    ? liftedStage({ trial, caseIndex }, caseIndex, null, moving, session.nowUs)
+    : endedStage({ trial, caseIndex }, moving)
+}
+
+/** The lesson's own picture, with the strip of cases above it, and the result or the machine's rows below. */
+export const machineStageOf = (task: OpenedRoutineTask, usual: PageStage): PageStage => {
+  const { visit, motion } = task
+  const still = { ...usual, sampleRuns: NO_RUNS }
+  if (motion) return stageInMotion(task, motion, still)
+  if (visit.phase === 'choosing') return choosingStage(visit, still)
+  return visit.phase === 'case-over' ? endedStage(visit, still) : judgedStage(visit, shownCaseOf(task), usual)
+}

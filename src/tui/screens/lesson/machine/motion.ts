@@ -1,0 +1,61 @@
+// After a choice, the run plays for a moment. Nothing is decided meanwhile, so any key can skip it.
+
+import { memoizeLast } from '../../../../engine/kernel/memoize-last.ts'
+import type { LabSession } from '../../../../engine/lab/session/session.ts'
+import type { Trial } from '../../../../engine/lab/tasks/trial.ts'
+import type { CaseScene } from '../../../../engine/player/machine/visit.ts'
+
+export interface Motion {
+  /** The first is playing. */
+  readonly scenes: readonly CaseScene[]
+  readonly elapsedMs: number
+}
+
+/** The same whatever happens elsewhere, which the machine cannot know. */
+const OPEN_CASE_MS = 500
+const STRETCH_MS = 220
+const MAX_STRETCHES = 6
+/** How long the result of a case stands, if the page goes on by itself. */
+const RESULT_MS = 1100
+
+/** Each stretch between two lines of the story takes the same time, so that a long wait hides no quick exchange. */
+const momentsOf = memoizeLast((trial: Trial, { caseIndex, fromUs }: CaseScene): readonly number[] => {
+  const { story, nowUs } = trial.results[caseIndex]!.session
+  const told = [...new Set(story.map(({ atUs }) => atUs))].filter(us => us > fromUs && us < nowUs)
+  const every = Math.ceil(told.length / (MAX_STRETCHES - 1))
+  return [fromUs, ...told.filter((_, index) => index % every === 0), nowUs]
+})
+
+const isOpen = (trial: Trial, { caseIndex }: CaseScene): boolean => trial.results[caseIndex]!.kind === 'asks'
+
+const playMsOf = (trial: Trial, scene: CaseScene): number =>
+  isOpen(trial, scene) ? OPEN_CASE_MS : STRETCH_MS * (momentsOf(trial, scene).length - 1)
+
+/** `finalCase` is the one that stays on the screen afterwards. Null once all has played. */
+export const motionAfter = (trial: Trial, motion: Motion, ms: number, finalCase: number): Motion | null => {
+  const [scene, ...scenes] = motion.scenes
+  const elapsedMs = motion.elapsedMs + ms
+  const staysAnyway = scenes.length === 0 && scene!.caseIndex === finalCase
+  if (elapsedMs < playMsOf(trial, scene!) + (staysAnyway ? 0 : RESULT_MS)) return { ...motion, elapsedMs }
+  return scenes.length === 0 ? null : { scenes, elapsedMs: 0 }
+}
+
+const timeAt = (trial: Trial, scene: CaseScene, share: number): number => {
+  const { nowUs } = trial.results[scene.caseIndex]!.session
+  // The machine's own message leaves at once, so time starts slowly.
+  if (isOpen(trial, scene)) return scene.fromUs + (nowUs - scene.fromUs) * share ** 3
+  const moments = momentsOf(trial, scene)
+  const position = share * (moments.length - 1)
+  const [from = 0, to = from] = moments.slice(Math.floor(position))
+  return from + (to - from) * (position % 1)
+}
+
+/** Null while the scene stands at its end. */
+export const sessionInMotion = memoizeLast(
+  (trial: Trial, { scenes: [scene], elapsedMs }: Motion): LabSession | null => {
+    const share = elapsedMs / playMsOf(trial, scene!)
+    return share >= 1
+      ? null
+      : trial.results[scene!.caseIndex]!.session.seek({ us: Math.floor(timeAt(trial, scene!, share)) })
+  },
+)

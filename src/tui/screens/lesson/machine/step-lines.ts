@@ -1,0 +1,80 @@
+// What the learner has done in a case, and what their machine knows.
+
+import type { Situation } from '../../../../engine/lab/run/situation.ts'
+import type { Trial } from '../../../../engine/lab/tasks/trial.ts'
+import type { ToldStep } from '../../../../engine/player/machine/steps.ts'
+import { drawPanelHeading } from '../../../stage/story-rows.ts'
+import { type Line, line, lineWidth } from '../../../terminal/line.ts'
+import { sanitizeLine } from '../../../terminal/sanitize.ts'
+import type { Style, Theme } from '../../../terminal/theme.ts'
+import { stringWidth } from '../../../terminal/width.ts'
+import { aloud, oneOf, stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
+import { textLine } from '../../../widgets/prose/prose-lines.ts'
+
+const heading =
+  (title: string): Words =>
+  ({ columns, theme }) => [drawPanelHeading(title, '', columns, theme)]
+
+const LOOKS = {
+  chosen: ['event', 'highlight'],
+  repeated: ['again', 'accent'],
+  forced: ['dot', 'dim'],
+  crash: ['crashed', 'bad'],
+} as const satisfies Record<ToldStep['kind'], readonly [keyof Theme['glyph'], Style]>
+
+export const labelOfStep = (step: ToldStep): string => {
+  const label = step.kind === 'crash' ? 'you crash, and forget all this' : sanitizeLine(step.label)
+  return step.times > 1 ? `${label} (${step.times} times)` : label
+}
+
+/** Why the learner was not asked. */
+const noteOn = (step: ToldStep, caseIndex: number): string | null => {
+  if (step.kind === 'forced') return 'no other choice'
+  if (step.kind !== 'repeated') return null
+  return step.fromCase === caseIndex ? 'as before' : `as in case\u00a0${step.fromCase + 1}`
+}
+
+const partsOfStep = (step: ToldStep, caseIndex: number, { glyph }: Theme): readonly [mark: Line, text: Line] => {
+  const [mark, tone] = LOOKS[step.kind]
+  const note = noteOn(step, caseIndex)
+  return [line(`${glyph[mark]}\u00a0`, tone), [...line(labelOfStep(step)), ...(note ? line(`, ${note}`, tone) : [])]]
+}
+
+/** One step a row if there is room. Otherwise they run on, and the earliest give way. */
+export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words => {
+  if (steps.length === 0) return null
+  const spoken = steps.map(step => [labelOfStep(step), noteOn(step, caseIndex) ?? []].flat().join(', '))
+  return aloud(`Your steps: ${spoken.join('; ')}.`, ({ theme }) => {
+    const parts = steps.map(step => partsOfStep(step, caseIndex, theme))
+    const rows = parts.map(([mark, text]) => wrapped(text, [...line('  '), ...mark]))
+    const runningOn = parts.map((_, first) =>
+      wrapped(
+        parts.slice(first).flatMap(([mark, text], index) => [...line(index ? ' ' : ''), ...mark, ...text]),
+        line(first === 0 ? 'you ' : `${theme.glyph.ellipsis} `, 'dim'),
+      ),
+    )
+    return oneOf(stacked(heading('your steps'), ...rows), ...runningOn)
+  })
+}
+
+const describeRows = ({ rows }: Situation): string =>
+  rows.map(({ heading: name, text }) => sanitizeLine(`${name}: ${text}`)).join('; ')
+
+/** The machine's own view. What has changed since `before` stands out. */
+export const knowledgeWords = ({ goal }: Trial, situation: Situation, before: Situation | null): Words => {
+  const nameColumns = Math.max(...goal.machine.knows.map(({ heading: name }) => stringWidth(sanitizeLine(name))))
+  const rows = situation.rows.map(({ heading: name, text }) => {
+    const isNew = before !== null && !before.rows.some(row => row.heading === name && row.text === text)
+    const prefix = line(`  ${sanitizeLine(name)}`, 'dim')
+    const gap = line(' '.repeat(nameColumns + 4 - lineWidth(prefix)))
+    return wrapped(textLine(text, isNew ? 'accent' : 'strong'), [...prefix, ...gap])
+  })
+  return aloud(`What you know: ${describeRows(situation)}.`, stacked(heading('what you know'), ...rows))
+}
+
+/** The same rows as one paragraph. */
+export const knowledgeLine = ({ rows }: Situation, { glyph }: Theme): Line =>
+  rows.flatMap(({ heading: name, text }, index) => [
+    ...line(`${index ? ` ${glyph.dot} ` : ''}${sanitizeLine(name)}: `, 'dim'),
+    ...textLine(text, 'strong'),
+  ])

@@ -1,0 +1,125 @@
+// How a machine's page changes: by a choice, by going on to the next case, and by going back.
+
+import { runOfJudgedCase, runOfOpenCase } from '../../../../course/play/machine-run.ts'
+import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { memoizeWeakly } from '../../../../engine/kernel/memoize-last.ts'
+import { runToCompletion, SharedWork } from '../../../../engine/kernel/sliced.ts'
+import { nextTrialOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
+import { findRetry } from '../../../../engine/player/machine/retry.ts'
+import {
+  type ChoosingVisit,
+  casesToCompareOf,
+  type JudgedVisit,
+  keptStepsOfHorns,
+  type Turn,
+  type Visit,
+  visitOfTrial,
+} from '../../../../engine/player/machine/visit.ts'
+import { isPlaying } from '../../../../engine/player/playback-state.ts'
+import { verdictOnCase, whyOfTrial } from '../../../../engine/player/routine-verdict.ts'
+import type { Verdict } from '../../../../engine/player/verdict.ts'
+import { motionAfter } from '../machine/motion.ts'
+import type { PageState } from '../page-state.ts'
+import { eventOfFailedTry, failedTryOfTrial } from './failed-try.ts'
+import { describePassedCases } from './routine-lines.ts'
+import { type OpenedRoutineTask, openChoiceOf, type RoutineTask, shownCaseOf } from './routine-state.ts'
+import type { TaskTransition } from './task-kind.ts'
+
+export type Opened<At extends Visit = Visit> = PageState<OpenedRoutineTask<At>>
+export type Transition = TaskTransition<RoutineTask>
+
+export const isWon = ({ visit }: RoutineTask): boolean => visit?.phase === 'judged' && visit.outcome !== 'lost'
+
+const verdictOn = (visit: Visit): Verdict | null => {
+  const { trial } = visit
+  if (visit.phase === 'choosing') {
+    const text = describePassedCases(visit)
+    return text === null ? null : { kind: 'open', text }
+  }
+  if (visit.phase === 'case-over')
+    return trial.results[visit.caseIndex]!.kind === 'failed' ? verdictOnCase(trial, visit.caseIndex) : null
+  const verdict = verdictOnCase(trial, visit.caseIndex)
+  return visit.outcome === 'dilemma-found' ? { kind: 'solved', text: whyOfTrial(trial) } : verdict
+}
+
+/** The reason waits until the case has been played. */
+export const withVerdict = (state: Opened): Opened => {
+  const { task, run } = state
+  const isPlayingCase = (task.motion !== null && openChoiceOf(state) === null) || isPlaying(run)
+  return { ...state, verdict: isPlayingCase ? null : verdictOn(task.visit) }
+}
+
+/** Once the motion is over, the page's run is the case that stays on the stage. */
+const withRunOfShownCase = (state: Opened): Opened => {
+  const { task } = state
+  const { trial, caseIndex } = shownCaseOf(task)
+  const isJudged = task.visit.phase === 'judged' && !task.motion
+  const run = isJudged ? runOfJudgedCase(trial, caseIndex, currentPageOf(state)) : runOfOpenCase(trial, caseIndex)
+  return withVerdict({ ...state, run })
+}
+
+export const withTurn = (state: Opened, { visit, scenes }: Turn): Opened => {
+  const motion = scenes.length === 0 ? null : { scenes, elapsedMs: 0 }
+  // Immer leaves alone what is frozen, and would otherwise walk through every run.
+  const task = { ...state.task, visit: Object.freeze(visit), motion, flippedTo: null }
+  return withRunOfShownCase({ ...state, task, stageMode: 'default' })
+}
+
+export const withMotionPlayed = (state: Opened, ms: number): Opened => {
+  const { task } = state
+  const motion = task.motion && motionAfter(task.visit.trial, task.motion, ms, shownCaseOf(task).caseIndex)
+  const played = { ...state, task: { ...task, motion } }
+  return motion ? played : withRunOfShownCase(played)
+}
+
+export const withoutMotion = (state: Opened): Opened =>
+  state.task.motion ? withRunOfShownCase({ ...state, task: { ...state.task, motion: null } }) : state
+
+export const withTrial = (state: Opened, trial: Trial): Opened =>
+  withTurn(state, { visit: visitOfTrial(trial, state.task.visit), scenes: [] })
+
+export const withSolution = (state: Opened): Opened =>
+  trialsOfSolution(state.lab, state.task.goal).reduce(withTrial, state)
+
+/** Records a verdict that is new. */
+export const withCredit = (state: Opened): Transition => {
+  const { task, lesson } = state
+  if (task.isReached || task.visit.phase !== 'judged') return { state }
+  const failed = failedTryOfTrial(task.visit.trial)
+  if (!isWon(task)) return { state, ...(failed && { events: [eventOfFailedTry(state, failed)] }) }
+  const code = withoutMotion(state).run.session.runCode()
+  return {
+    state: { ...state, task: { ...task, isReached: true, tipsShown: 0 } },
+    events: [{ kind: 'goal-reached', lesson: lesson.id, goal: task.goal.id, code }],
+  }
+}
+
+export const withCaseBeside = (state: Opened<JudgedVisit>, step: 1 | -1): Opened => {
+  const cases = casesToCompareOf(state.task.visit)
+  const shown = shownCaseOf(state.task)
+  const position = cases.findIndex(({ trial, caseIndex }) => trial === shown.trial && caseIndex === shown.caseIndex)
+  const flippedTo = Object.freeze(cases.at((position + step) % cases.length)!)
+  return withRunOfShownCase({ ...state, task: { ...state.task, flippedTo } })
+}
+
+const retryOf = memoizeWeakly(
+  (visit: JudgedVisit) => new SharedWork(findRetry(visit.trial, visit.caseIndex, keptStepsOfHorns(visit))),
+)
+
+export const withRetry = (state: Opened<JudgedVisit>): Opened =>
+  withTrial(state, runToCompletion(retryOf(state.task.visit).wait()))
+
+const unfinishedChoicesOf = memoizeWeakly(({ trial, situation }: ChoosingVisit) =>
+  situation.choices.map(choice => nextTrialOf(trial, choice)),
+)
+
+/** Computes one slice of what the next key will need, while the learner reads. False when done. */
+export const prepareNextKey = (visit: Visit): boolean => {
+  if (visit.phase !== 'choosing')
+    return visit.phase === 'judged' && visit.outcome === 'lost' && retryOf(visit).advance()
+  // The choices take turns, so that a slow one holds up no other.
+  const queue = unfinishedChoicesOf(visit)
+  const work = queue.shift()
+  if (work?.advance()) queue.push(work)
+  return work !== undefined
+}
