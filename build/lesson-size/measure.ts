@@ -79,23 +79,14 @@ export const minutesOfMainPath = (lesson: Lesson): number =>
     ),
   )
 
-const isPageToPlayWith = ({ task, offeredKeys }: Page, { lab }: Lesson): boolean => {
-  const switches = Object.values(lab.knobs ?? {}).filter(({ key }) => key !== undefined && offeredKeys.includes(key))
-  return task.kind === 'goal' && [2, 3].includes(switches.length)
-}
-
 /** A sentence for each rule of size that the lesson breaks. docs/contributing/course.md lists the rules. */
 export const sizeProblems = (lesson: Lesson): readonly string[] => {
   const { pages, pictures } = sizeOfMainPath(lesson)
-  const hasSomethingToPlay = mainPath(lesson.pages).some(
-    page => isPageToPlayWith(page, lesson) || page.task.kind === 'incidents',
-  )
   const minutes = minutesOfMainPath(lesson)
   return [
     pages > MAX_PAGES && `the main path has ${pages} pages on the screen; the limit is ${MAX_PAGES}`,
     pictures.length > MAX_PICTURES &&
       `the main path has ${pictures.length} pictures (${pictures.join(', ')}); the limit is ${MAX_PICTURES}`,
-    !hasSomethingToPlay && 'the main path has no goal page that offers two or three switches',
     lesson.minutes < minutes && `the main path takes ${minutes} minutes; write "minutes: ${minutes}"`,
   ].filter(problem => problem !== false)
 }

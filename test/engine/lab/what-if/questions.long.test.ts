@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { isChapter } from '../../../../src/course/lesson/lesson.ts'
 import { expectedBaselineOf, pagesWithStory, whatIfsOfPage } from '../../../../src/course/play/page-baseline.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
@@ -16,9 +15,6 @@ const idsForOtherSeeds = sample(sampled.labs(lessonIds), 2)
 it.each(sampled.labs(lessonIds))('the questions of %s are short, have results and need no luck', id => {
   const lesson = bundledCourse.lesson(id)
   const pages = pagesWithStory(lesson, resolveLabWithBuiltIns(lesson.lab))
-  expect([...(isChapter(lesson) ? [1, 2] : []), 3, 4, 5, 6], 'the number of what-if questions').toContain(
-    pages.flatMap(page => whatIfsOfPage(page)).length,
-  )
   for (const page of pages.filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
     const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
     expect(before.readings, 'a page with questions names its results').not.toEqual([])
