@@ -6,24 +6,25 @@ import { lessonsAndChapters } from '../src/course/catalogue/course.ts'
 import { operatesMachine } from '../src/course/lesson/operates-machine.ts'
 import { openCompiledCourse } from '../src/course/loading/compiled-course.ts'
 import { numberedChoicesOf } from '../src/engine/player/routine-verdict.ts'
-import { situationOnPage } from '../src/tui/screens/lesson/tasks/routine-state.ts'
+import { openChoiceOf, settledVerdictOf } from '../src/tui/screens/lesson/tasks/routine-state.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { Trial } from '../test/tui/app/trial.ts'
-import { stepsToGoal } from '../test/tui/screens/lesson/solve-by-keys.ts'
+import { arrive, stepsToGoal } from '../test/tui/screens/lesson/solve-by-keys.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 
 /** At the 90th percentile, in multiples of `node -e 0`. */
-const LIMITS = { choice: 0.5, verdict: 5 } as const
+const LIMITS = { choice: 0.5, verdict: 2 } as const
 const SIZE = { columns: 120, rows: 40 } as const
 /** Less than a learner takes to read the choices. */
 const READING_MS = 200
-/** The course has only a few such pages, so each is played several times. */
-const ROUNDS = 3
 
 interface Press {
   readonly key: string
-  /** What it leads to. Starting again is not timed. */
-  readonly shows: keyof typeof LIMITS | null
+  /** Whether a case then plays to its end, which a second key skips. */
+  readonly isSkipped: boolean
+  /** The row of keys once that is over. */
+  readonly footer: string
+  readonly isVerdict: boolean
 }
 
 interface Target {
@@ -34,16 +35,27 @@ interface Target {
 
 const MAX_FIRST_CHOICES = 12
 
-/** First a learner who takes the first choice until there is a verdict, and then the page's solution. */
+const footerOf = (rows: readonly string[]): string => rows.findLast(row => row.trim() !== '')!.trim()
+
+/** First a learner who takes the first choice until there is a verdict and tries again, and then the page's solution. */
 const pressesOn = (trial: Trial): readonly Press[] => {
   const presses: Press[] = []
   const press = (key: string): void => {
-    const isOpen = situationOnPage(trial.press(key).lesson) !== null
-    presses.push({ key, shows: key === '!' ? null : isOpen ? 'choice' : 'verdict' })
+    const isSkipped = trial.press(key).lesson.task.motion !== null && openChoiceOf(trial.lesson) === null
+    const isVerdict = settledVerdictOf(arrive(trial).lesson) !== null
+    presses.push({ key, isSkipped, footer: footerOf(trial.rows), isVerdict })
   }
-  while (presses.length < MAX_FIRST_CHOICES && situationOnPage(trial.lesson))
-    press(`${numberedChoicesOf(trial.lesson.task.trial)[0]!.digit}`)
-  for (const key of ['!', ...stepsToGoal(trial, trial.lesson.task.goal)]) press(key)
+  while (presses.length < MAX_FIRST_CHOICES && !settledVerdictOf(trial.lesson)) {
+    const open = openChoiceOf(trial.lesson)
+    press(open ? `${numberedChoicesOf(open.trial)[0]!.digit}` : 'enter')
+  }
+  if (settledVerdictOf(trial.lesson)?.outcome === 'lost') press('enter')
+  if (trial.lesson.task.visit.trial.previous) press('!')
+  for (const key of stepsToGoal(trial, trial.lesson.task.goal)) {
+    // A case that has ended like this before waits for no key.
+    if (key !== 'enter' || trial.lesson.task.visit.phase === 'case-over') press(key)
+    if (trial.lesson.task.visit.phase === 'case-over') press('enter')
+  }
   return presses
 }
 
@@ -62,17 +74,20 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
 const measure = async ({ lesson, page, presses }: Target, home: string) => {
   const args = ['learn', lesson, '--page', page, '--fresh']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
-  const isAsking = (): boolean => terminal.screen().includes('what you know')
-  const times: { readonly name: string; readonly shows: Press['shows']; readonly ms: number }[] = []
+  const times: { readonly name: string; readonly shows: keyof typeof LIMITS; readonly ms: number }[] = []
+  const name = `${lesson} ${page}`
   try {
-    await terminal.runUntil(isAsking)
-    for (const { key, shows } of presses) {
+    await terminal.runUntil(() => terminal.screen().includes('what you know'))
+    for (const { key, isSkipped, footer, isVerdict } of presses) {
       await pause(READING_MS)
       const before = terminal.screen()
       const startMs = performance.now()
-      terminal.send(key)
-      await terminal.runUntil(() => terminal.screen() !== before && isAsking() === (shows !== 'verdict'))
-      times.push({ name: `${lesson} ${page}`, shows, ms: performance.now() - startMs })
+      terminal.send(key === 'enter' ? '\r' : key)
+      await terminal.runUntil(() => terminal.screen() !== before)
+      times.push({ name, shows: 'choice', ms: performance.now() - startMs })
+      if (isSkipped) terminal.send(' ')
+      await terminal.runUntil(() => footerOf(terminal.screen().split('\n')) === footer)
+      if (isVerdict) times.push({ name, shows: 'verdict', ms: performance.now() - startMs })
     }
     return times
   } finally {
@@ -83,7 +98,8 @@ const measure = async ({ lesson, page, presses }: Target, home: string) => {
 
 /**
  * `npm run bench choices [LESSON...]`: opens every page with an operated machine in a new process at 120x40, and times
- * each digit until the next choice or the verdict is drawn. The terminal that reads along takes its part of the times.
+ * each key until the screen changes. A verdict counts from the last choice, with its motion skipped at once. The
+ * terminal that reads along takes its part of the times.
  */
 export const main = async (names: readonly string[]): Promise<void> => {
   const targets = targetsOf(names)
@@ -94,7 +110,7 @@ export const main = async (names: readonly string[]): Promise<void> => {
   try {
     // This one fills the code cache.
     await measure(targets[0]!, home)
-    for (const target of Array.from({ length: ROUNDS }, () => targets).flat()) {
+    for (const target of targets) {
       bare.push(bareNodeMs())
       times.push(...(await measure(target, home)))
     }

@@ -8,14 +8,14 @@ const play = (trial, keys) => keys.split(' ').reduce((before, key) => before.pre
 
 describe('a failed try', () => {
   it('at a machine is recorded with its choices, once', () => {
-    const trial = play(openWorker(), '3 1 up down space t')
+    const trial = play(openWorker(), '3 1 enter up down space t')
     expect(failures(trial)).toMatchObject([{ choices: ['ack', 'send'] }])
     const [{ lesson, goal }] = failures(trial)
     expect(lessonProgress(foldProgress(trial.journal), lesson).failedTries.get(goal)).toHaveLength(1)
   })
 
   it('is not recorded for a win, or for playing on after it', () => {
-    const trial = play(openWorker(), '2 3 ! 3 1')
+    const trial = play(openWorker(), '2 enter 3 ! 3 1')
     expect(trial.events).toContainEqual(expect.objectContaining({ kind: 'goal-reached' }))
     expect(failures(trial)).toEqual([])
   })

@@ -8,7 +8,7 @@ import { keysInPicture } from '../../../../src/tui/screens/lesson/fault-keys.ts'
 import { offeredKeyFor } from '../../../../src/tui/screens/lesson/lesson-state.ts'
 import { pageStageOf } from '../../../../src/tui/screens/lesson/page-run.ts'
 import { showsSolvedText } from '../../../../src/tui/screens/lesson/page-state.ts'
-import { DILEMMA_FOUND } from '../../../../src/tui/screens/lesson/tasks/routine-lines.ts'
+import { settledVerdictOf } from '../../../../src/tui/screens/lesson/tasks/routine-state.ts'
 import { currentQuizQuestion } from '../../../../src/tui/screens/question/quiz-state.ts'
 import { hintInPicture } from '../../../../src/tui/stage/lab-key-hints.ts'
 import { buildMapViewOfRun } from '../../../../src/tui/stage/map/map-of-run.ts'
@@ -77,8 +77,10 @@ export const saidBy = (trial: Trial): readonly string[] => {
       ...[puzzle, ...puzzle.parts, ...puzzle.scenarios].map(({ description }) => description),
     ]
   }
-  if (task.goal?.machine.isDilemma && lesson.verdict?.kind === 'solved')
-    return [page.title, DILEMMA_FOUND, ...(page.onceSolved ?? page.blocks).flatMap(phrasesOf)]
+  // The words of a machine's page give way to its verdict.
+  const visit = settledVerdictOf(lesson)
+  if (visit?.outcome === 'dilemma-found') return [page.title, 'Either', ...(page.onceSolved ?? []).flatMap(phrasesOf)]
+  if (visit && !showsSolvedText(lesson)) return [task.goal.description]
   // Its ticked steps may give way to it.
   if (showsSolvedText(lesson))
     return [page.title, goalsOfTask(task)[0].description, ...page.onceSolved.flatMap(phrasesOf)]
