@@ -1,4 +1,4 @@
-import { spellOutMarks } from '../../engine/lab/panels/label.ts'
+import { spellOutMarks, YOU } from '../../engine/lab/panels/label.ts'
 import type { PanelPicture, Shape } from '../../engine/lab/panels/picture.ts'
 import { line, lineWidth, truncateLine } from '../terminal/line.ts'
 import { sanitizeLine } from '../terminal/sanitize.ts'
@@ -61,7 +61,7 @@ const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (sha
 
 export const panelFromPicture = (picture: PanelPicture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
-  const mark = picture.isYours ? [...line('YOU', 'you'), ...line(' ')] : []
+  const mark = picture.isYours ? [...line(YOU.text, YOU.tint), ...line(' ')] : []
   const shapes = picture.shapes.map(shapePanel)
   return {
     rowsToUnfold: rowsToUnfoldStack(shapes),

@@ -1,4 +1,5 @@
 import { formatCount } from '../../engine/kernel/plural.ts'
+import { YOU } from '../../engine/lab/panels/label.ts'
 import type { SpaceTimeEvent } from '../../engine/lab/story/space-time-events.ts'
 import { Canvas } from '../terminal/canvas.ts'
 import { type Line, line } from '../terminal/line.ts'
@@ -7,6 +8,7 @@ import type { Style, Theme } from '../terminal/theme.ts'
 import { stringWidth } from '../terminal/width.ts'
 import type { Panel } from './panel.ts'
 import type { Lane } from './sequence-diagram.ts'
+import { fitYou } from './shapes/label.ts'
 import { shortenName } from './shorten-name.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
@@ -15,6 +17,8 @@ import { drawPanelHeading } from './story-rows.ts'
  * diagram beside the story draws a whole message in one.
  */
 export interface SpaceTimeView {
+  /** The id of the lane of the machine that the learner operates. */
+  readonly you?: string | undefined
   /** `storedValues` are the values that a node currently holds. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly SpaceTimeEvent[]
@@ -240,7 +244,8 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     for (let y = Math.max(0, start.y); y < bottom; y++) body.text(bend, y, glyph.dashedVertical, 'message')
   for (const { id, name, storedValues = [] } of lanes) {
     const heading = name.toLowerCase() === id ? name : shortenName(name, laneSpacing - 1, theme)
-    header.text(leftOf(id, heading), 0, heading, 'title')
+    const yours = id === view.you ? fitYou({ ...YOU, text: `${YOU.text} ${name}` }, laneSpacing - 1) : undefined
+    header.text(leftOf(id, yours?.text ?? heading), 0, yours?.text ?? heading, yours?.tint ?? 'title')
     for (let y = 0; y < body.height; y++) body.text(columnOf(id), y, glyph.vertical, 'dim')
     for (const [y, word] of storedValues.map(sanitizeLine).entries()) footer.text(leftOf(id, word), y, word, 'strong')
   }

@@ -123,9 +123,10 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     namesInShowList(context.showList, 'panel')
       .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
-  lanes: ({ run, showList }) => [
-    spaceTimePanel(showList.includes('past') ? spaceTimeViewWithPast(run) : spaceTimeViewOfRun(run)),
-  ],
+  lanes: ({ run, showList, viewpoint }) => {
+    const view = showList.includes('past') ? spaceTimeViewWithPast(run) : spaceTimeViewOfRun(run)
+    return [spaceTimePanel({ ...view, you: viewpoint?.machine.node })]
+  },
   tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
     const { run, showList, layout, lastTry } = context

@@ -6,10 +6,11 @@ import type { Fog } from '../definition/tasks.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet, type NodeSetExpression, resolveNodeSetLeniently } from '../language/node-set.ts'
+import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
-import type { PanelPageContext } from './data-source.ts'
+import type { PanelPageContext, Viewpoint } from './data-source.ts'
 import { atomsOf } from './doubt.ts'
-import type { TintedLabel } from './label.ts'
+import { type TintedLabel, YOU } from './label.ts'
 
 /** Null if the picture shows everything. */
 export const fogOf = ({ viewpoint }: PanelPageContext): Fog | null => (viewpoint?.isOpen ? viewpoint.machine.fog : null)
@@ -27,17 +28,22 @@ export const isYou = ({ viewpoint }: PanelPageContext, node: NodeId | undefined)
 
 /** The name of a box or a row that stands for `node`. */
 export const nameOfPart = (page: PanelPageContext, node: NodeId | undefined, name: TintedLabel): TintedLabel => {
-  if (isYou(page, node)) return { text: `YOU ${name.text.trim()}`.replace(/^YOU you$/i, 'YOU').trim(), tint: 'you' }
+  if (isYou(page, node)) return { text: `${YOU.text} ${name.text.trim()}`.trim(), tint: 'you' }
   return node !== undefined && isInFog(page, node) ? { text: name.text, tint: 'dim' } : name
 }
 
-/** For a picture of the network between the machine and its clients, which are then as far away as anybody. */
-export const withClientsInFog = (page: PanelPageContext): PanelPageContext => {
+/** For a picture of the network between the machine and these nodes, which are far away even if they are its clients. */
+export const withFarEnds = (page: PanelPageContext, ends: readonly NodeId[]): PanelPageContext => {
   const { viewpoint } = page
   if (!viewpoint?.machine.fog) return page
-  const machine = { ...viewpoint.machine, fog: { ...viewpoint.machine.fog, clients: [] } }
+  const { fog } = viewpoint.machine
+  const machine = { ...viewpoint.machine, fog: { ...fog, clients: fog.clients.filter(one => !ends.includes(one)) } }
   return { ...page, viewpoint: { ...viewpoint, machine } }
 }
+
+/** For recording what the operated machine sees, while the page is not known yet. Undefined if there is no fog. */
+export const viewpointInFog = ({ operator }: RunView): Viewpoint | undefined =>
+  operator?.machine.fog ? { machine: operator.machine, isOpen: true } : undefined
 
 /** Whether the event wipes the memory of the machine that the learner operates. */
 export const isYourCrash = ({ effects }: TraceEvent, { operator }: RunView): boolean =>
@@ -70,7 +76,7 @@ const isAtomKnown = (atom: Condition, fog: Fog, run: RunView): boolean => {
     case 'notes':
       return areInSight(atom.nodes, fog, run)
     case 'operation':
-      return areInSight(atom.selector.clients, fog, run) && atom.after === undefined && atom.is !== 'wrote'
+      return areInSight(atom.selector.clients, fog, run) && atom.after === undefined
     case 'message':
       return (
         atom.happened !== 'lost' &&
@@ -108,6 +114,12 @@ export const holdsInFog = (
   if (condition.type !== 'not') return isKnown(condition, fog, run) ? holds(condition, run) : undefined
   const opposite = holdsInFog(condition.of, fog, run, holds)
   return opposite === undefined ? undefined : !opposite
+}
+
+/** Whether a condition holds, as far as the picture may show. */
+export const isSeenToHold = (condition: Condition, page: PanelPageContext, run: RunView): boolean => {
+  const fog = fogOf(page)
+  return fog ? holdsInFog(condition, fog, run, conditionHolds) === true : conditionHolds(condition, run)
 }
 
 /** Whether a condition asks if something was right, which no machine can see. */

@@ -21,6 +21,9 @@ export const BLANK: TintedLabel = { text: '' }
  */
 export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
 
+/** Marks the machine that the learner operates. Its name follows where that fits. */
+export const YOU: TintedLabel = { text: 'YOU', tint: 'you' }
+
 /** A renderer may widen it to fill its place. */
 export const FOG: TintedLabel = { text: '░░░░░', tint: 'fog' }
 

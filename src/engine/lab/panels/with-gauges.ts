@@ -1,5 +1,6 @@
 import type { PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
 import type { PanelDataSourceFactory } from './data-source.ts'
+import { fogOf } from './fog.ts'
 import { createGaugesDataSource, type RunningTotals } from './sources/gauges.ts'
 
 interface StateWithTotals<State> {
@@ -30,6 +31,7 @@ export const withGauges =
         next(state, { ...state, own: source.observeKnob?.(state?.own, run) ?? state?.own }),
       picture: (run, pageContext, state: StateWithTotals<State> | undefined, lastTry?: StateWithTotals<State>) => {
         const picture = source.picture(run, pageContext, state?.own, lastTry?.own)
+        if (fogOf(pageContext)) return picture
         const shapes = below
           .picture(run, pageContext, state?.totals)
           .shapes.filter(shape => shape.kind === 'gauges' && shape.gauges.length > 0)

@@ -1,8 +1,8 @@
 import { formatCount } from '../../../engine/kernel/plural.ts'
-import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import { FOG, type TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { BranchesShape, BranchRow, BranchRowElement } from '../../../engine/lab/panels/shapes/tree.ts'
 import { Canvas } from '../../terminal/canvas.ts'
-import { type Line, plainText, type TextSpan, truncateLine } from '../../terminal/line.ts'
+import { type Line, line, plainText, type TextSpan, truncateLine } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import type { Panel } from '../panel.ts'
@@ -140,6 +140,11 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
   }
 }
 
+const drawFogBelow = (canvas: Canvas, top: number, { glyph }: Theme): void => {
+  canvas.text(0, top, 'blocks that have not reached you', 'dim')
+  for (let y = top + 1; y < top + BRANCH_ROWS - 1; y++) canvas.text(0, y, glyph.fog.repeat(canvas.width), 'fog')
+}
+
 const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line[] =>
   [
     `${parent === undefined ? 'One branch runs' : 'Another forks off and runs'} from ${elements[0]!.label.text} to ${elements.at(-1)!.label.text}: ${caption.text}.`,
@@ -149,7 +154,7 @@ const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line
   ].map(text => [textSpanOfLabel({ text })])
 
 /** Draws a tree with long branches, such as a blockchain, from left to right. */
-export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
+export const branchesPanel = ({ branches, hasFog }: BranchesShape): Panel => ({
   // Always keep room for a second branch, so that nothing moves when the tree first forks.
   heightRange: () => ({ min: 2 * BRANCH_ROWS, max: Math.max(2, branches.length) * BRANCH_ROWS }),
   draw: (width, height, theme) => {
@@ -158,9 +163,10 @@ export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
       branches.length * BRANCH_ROWS <= height ? branches : branches.slice(0, Math.max(1, height / BRANCH_ROWS))
     const hidden = branches.length - shown.length
     if (shown.length > 0) drawBranches(shown, canvas, theme)
+    if (hasFog) drawFogBelow(canvas, shown.length * BRANCH_ROWS, theme)
     const more = formatCount(hidden, 'more branch', 'more branches')
     if (hidden > 0) canvas.text(0, Math.min(height - 1, shown.length * BRANCH_ROWS), more.padEnd(width), 'dim')
     return canvas.lines()
   },
-  describe: () => branches.flatMap(describeBranch),
+  describe: () => [...branches.flatMap(describeBranch), ...(hasFog ? [line(`Other branches: ${FOG.text}.`)] : [])],
 })

@@ -1,11 +1,12 @@
 import { sum } from '../../../engine/kernel/sum.ts'
-import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import { type TintedLabel, YOU } from '../../../engine/lab/panels/label.ts'
 import type { ClusterMachine, SitesShape, StarMachine, StarShape } from '../../../engine/lab/panels/shapes/cluster.ts'
 import { Canvas } from '../../terminal/canvas.ts'
 import type { Line } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { drawBorder } from '../border.ts'
+import type { CellBox } from '../map/free-space.ts'
 import type { Panel } from '../panel.ts'
 import { shortenName } from '../shorten-name.ts'
 import { barText } from './gauge-bar.ts'
@@ -57,6 +58,10 @@ const drawContent = (
 const drawName = (canvas: Canvas, { x, width }: Span, y: number, machine: ClusterMachine, theme: Theme): void => {
   const { id, name, called = id } = machine
   const whole = name.text.replace(id, () => called)
+  if (machine.isYou) {
+    drawOnEdge(canvas, x, y, width, { ...YOU, text: `${YOU.text} ${whole}` }, theme)
+    return
+  }
   if (called === id || stringWidth(whole) <= width - 2) {
     drawOnEdge(canvas, x, y, width, { ...name, text: whole }, theme)
     return
@@ -66,8 +71,12 @@ const drawName = (canvas: Canvas, { x, width }: Span, y: number, machine: Cluste
   drawCentred(canvas, x, y, width, joined([{ ...name, text: tight.replace(id, () => fitted) }]), theme)
 }
 
-const drawBox = (canvas: Canvas, span: Span, top: number, { frame, lines }: ClusterMachine, theme: Theme): void => {
-  drawBorder(canvas, { ...span, y: top, height: lines.length + 2 }, frame)
+const drawFrame = (canvas: Canvas, box: CellBox, { frame, isYou }: ClusterMachine): void =>
+  drawBorder(canvas, box, isYou && frame === 'plain' ? 'highlight' : frame, isYou ? 'heavy' : 'light')
+
+const drawBox = (canvas: Canvas, span: Span, top: number, machine: ClusterMachine, theme: Theme): void => {
+  const { lines } = machine
+  drawFrame(canvas, { ...span, y: top, height: lines.length + 2 }, machine)
   for (const [row, content] of lines.entries())
     drawContent(canvas, { x: span.x + 1, width: span.width - 2 }, top + 1 + row, content, theme)
 }
@@ -135,7 +144,7 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
       drawCentred(canvas, span.x - 1, top - above.length + row, span.width + 2, joined([label]), theme)
     drawBox(canvas, span, top, machine, theme)
     drawName(canvas, span, top, machine, theme)
-    canvas.text(middleOf(span), busY - 1, glyph.teeDown, frame)
+    canvas.text(middleOf(span), busY - 1, machine.isYou ? '┯' : glyph.teeDown, machine.isYou ? 'highlight' : frame)
     const isWalledIn = machine.isCutOff && sides.some(({ first, last }) => first === index && last === index)
     if (machine.trouble && !isWalledIn) {
       canvas.text(middleOf(span), busY - 1, glyph.lost, 'bad')
@@ -178,6 +187,7 @@ export const sitesPanel = (shape: SitesShape): Panel => ({
         const { id, called = id, site, above } = machine
         return sentence(
           site ? `${called} in ${site}` : called,
+          machine.isYou ? YOU.text : undefined,
           standingOf(machine),
           ...contentTexts(machine),
           ...above.map(({ text }) => text),
@@ -197,9 +207,9 @@ const hears = (listener: StarMachine, speaker: StarMachine): boolean => !listene
 const isCrossedOut = (from: StarMachine, to: StarMachine): boolean => to.missed.includes(from.id)
 
 const drawCentre = (canvas: Canvas, span: Span, machine: StarMachine, theme: Theme): void => {
-  const { frame, lines, trouble, status: own } = machine
+  const { lines, trouble, status: own } = machine
   const status = trouble ?? own
-  drawBorder(canvas, { ...span, y: 0, height: CENTRE_HEIGHT }, frame)
+  drawFrame(canvas, { ...span, y: 0, height: CENTRE_HEIGHT }, machine)
   drawName(canvas, span, 0, machine, theme)
   const parts = [...lines, [status]]
   const shown = lines.some(part => 'share' in part || part.some(({ text }) => text !== '')) ? parts : [[status]]
@@ -312,6 +322,7 @@ export const starPanel = (shape: StarShape): Panel => ({
       const { id, called = id, name, frame, wire, status, deafTo } = machine
       return sentence(
         frame === 'bad' ? name.text.replace(id, () => called) : called,
+        machine.isYou ? YOU.text : undefined,
         frame === 'bad' ? undefined : standingOf(machine),
         wire?.text && `${nameIn(shape, shape.centre.id)} says ${wire.text}`,
         ...contentTexts(machine),

@@ -8,7 +8,7 @@ import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
 import { drawBorderOfPart } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel, widenFog } from './label.ts'
+import { fitYou, textSpanOfLabel, widenFog } from './label.ts'
 
 const LEFT_WIDTH = 15
 const RIGHT_WIDTH = 16
@@ -33,7 +33,7 @@ const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['l
   const bottom = canvas.height - 1
   drawBorderOfPart(canvas, { x, y: 0, width, height: canvas.height }, box.name)
   if (box.isInFog) for (let y = 1; y < bottom; y++) drawLabel(canvas, x + 1, y, widenFog(FOG, width), width - 2)
-  drawLabel(canvas, x + 1, 0, { ...box.name, tint: box.name.tint ?? 'strong' }, width - 4, ' ')
+  drawLabel(canvas, x + 1, 0, { ...fitYou(box.name, width - 4), tint: box.name.tint ?? 'strong' }, width - 4, ' ')
   const padding = stringWidth(box.state?.text ?? '') > width - 4 ? '' : ' '
   if (!box.state) return
   const text = withoutMiddle(box.state.text, width - 2, theme)

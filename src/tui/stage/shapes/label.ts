@@ -1,4 +1,4 @@
-import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import { type TintedLabel, YOU } from '../../../engine/lab/panels/label.ts'
 import { type Canvas, drawLine } from '../../terminal/canvas.ts'
 import { UNICODE_GLYPHS } from '../../terminal/glyphs.ts'
 import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../terminal/line.ts'
@@ -17,6 +17,10 @@ export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedLabel): TextSpan
 export const widenFog = (label: TintedLabel, width: number): TintedLabel =>
   label.tint === 'fog' ? { ...label, text: UNICODE_GLYPHS.fog.repeat(Math.max(0, width)) } : label
 
+/** YOU stands alone where the machine's name would be cut short. */
+export const fitYou = (label: TintedLabel, width: number): TintedLabel =>
+  label.tint === 'you' && stringWidth(label.text) > width ? YOU : label
+
 export const drawCentred = (canvas: Canvas, x: number, y: number, width: number, line: Line, theme: Theme): void => {
   const fitted = truncateLine(line, width, theme)
   drawLine(canvas, Math.max(0, x + ((width - lineWidth(fitted)) >> 1)), y, fitted)
@@ -28,9 +32,10 @@ export const drawOnEdge = (
   x: number,
   y: number,
   width: number,
-  label: TintedLabel,
+  whole: TintedLabel,
   theme: Theme,
 ): void => {
+  const label = fitYou(whole, width - 2)
   const margin = label.text !== '' && stringWidth(label.text) + 4 <= width ? ' ' : ''
   drawCentred(canvas, x + 1, y, width - 2, [textSpanOfLabel({ ...label, text: margin + label.text + margin })], theme)
 }

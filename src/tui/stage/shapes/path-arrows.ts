@@ -28,8 +28,8 @@ const laneOf = ({ from, to }: PathLink, { middleOf }: PathLayout): number => mid
 const isHook = ({ from, to, slow }: PathArrow): boolean => slow === (from < to ? 'arrives' : 'leaves')
 
 /** A message that is on its way stops short of its receiver, unless its label needs the room. */
-const gapOf = ({ isOnItsWay, slow, label }: PathArrow, { pitch }: PathLayout): number =>
-  isOnItsWay && !slow && stringWidth(label.text) + 6 <= pitch ? 2 : 0
+const gapOf = ({ isOnItsWay, isInFog, slow, label }: PathArrow, { pitch }: PathLayout): number =>
+  (isOnItsWay || isInFog) && !slow && stringWidth(label.text) + 6 <= pitch ? 2 : 0
 
 /** The count is left out where it would cut the label short. */
 const withCount = (arrow: PathArrow, { pitch }: PathLayout): PathArrow => {
@@ -56,6 +56,7 @@ const drawArrow = (arrow: PathArrow, y: number, layout: PathLayout): void => {
   if (slow !== 'arrives') put(middleOf(from), isRight ? glyph.teeLeft : glyph.teeRight)
   const head = isStopped ? glyph.lost : isRight ? glyph.arrowRight : glyph.arrowLeft
   if (slow !== 'leaves') put(isRight ? x + room - 1 - gap : x + gap, head)
+  if (arrow.isInFog) canvas.text(isRight ? middleOf(to) - gap : middleOf(to), y, glyph.fog.repeat(gap + 1), 'fog')
   if (above !== undefined) centre(x, y - 1, room, above)
 }
 

@@ -1,13 +1,13 @@
 import { sum } from '../../../engine/kernel/sum.ts'
-import type { TintedLabel } from '../../../engine/lab/panels/label.ts'
+import { FOG, type TintedLabel } from '../../../engine/lab/panels/label.ts'
 import type { PathLine, PathShape } from '../../../engine/lab/panels/shapes/path.ts'
 import { Canvas } from '../../terminal/canvas.ts'
 import type { Line } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
-import { drawBorder } from '../border.ts'
+import { drawBorder, drawBorderOfPart } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { drawCentred, drawOnEdge, textSpanOfLabel } from './label.ts'
+import { drawCentred, drawOnEdge, textSpanOfLabel, widenFog } from './label.ts'
 import { drawPathRows } from './path-arrows.ts'
 
 const MAX_PITCH = 28
@@ -48,17 +48,17 @@ const drawPath = (shape: PathShape, width: number, height: number, rowGap: numbe
   for (const [index, name] of lineNames.entries()) canvas.text(0, 1 + index, name)
   for (const [position, { name, lines, isDown, trouble }] of shape.boxes.entries()) {
     const x = left + position * pitch
-    drawBorder(
-      canvas,
-      { x, y: 0, width: inner + 2, height: bottom + 1 },
-      trouble ? 'bad' : 'dim',
-      isDown ? 'down' : 'light',
-    )
+    const box = { x, y: 0, width: inner + 2, height: bottom + 1 }
+    const isYours = name.tint === 'you' && !isDown
+    if (isYours) drawBorderOfPart(canvas, box, name)
+    else drawBorder(canvas, box, trouble ? 'bad' : 'dim', isDown ? 'down' : 'light')
     for (let y = bottom; y < height; y++)
       canvas.text(middleOf(position), y, y === bottom ? glyph.teeDown : glyph.vertical, 'dim')
+    if (isYours) canvas.text(middleOf(position), bottom, '┯', 'highlight')
     centre(x + 1, 0, inner, name, true)
     if (trouble) centre(x + 1, bottom, inner, trouble, true)
-    for (const [index, line] of lines.entries()) centre(x + 1, 1 + index, inner, withBar(line, inner, theme))
+    for (const [index, line] of lines.entries())
+      centre(x + 1, 1 + index, inner, widenFog(withBar(line, inner, theme), inner))
   }
 
   for (const { from, to } of shape.slowLinks ?? []) {
@@ -85,7 +85,7 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
     ...slowLinks.map(({ from, to }) => `The link from ${nameOf(from)} to ${nameOf(to)} is slow.`),
     ...rows
       .flatMap(({ arrows }) => arrows)
-      .map(({ from, to, label, times = 1, above, mark, slow, isStopped, isOnItsWay }) =>
+      .map(({ from, to, label, times = 1, above, mark, slow, isStopped, isOnItsWay, isInFog }) =>
         from === to
           ? sentence(`At ${nameOf(from)}`, [mark?.text])
           : sentence(`From ${nameOf(from)}${mark ? ` (${mark.text})` : ''} to ${nameOf(to)}`, [
@@ -95,6 +95,7 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
               slow && { leaves: 'slow', arrives: 'arrives only now' }[slow],
               isStopped ? 'stopped' : '',
               isOnItsWay && !slow ? 'on its way' : '',
+              isInFog ? `its fate is ${FOG.text}` : '',
             ]),
       ),
   ]

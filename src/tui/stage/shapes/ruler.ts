@@ -4,9 +4,9 @@ import type { RulerClock, RulerShape, RulerWrite } from '../../../engine/lab/pan
 import { Canvas } from '../../terminal/canvas.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { stringWidth } from '../../terminal/width.ts'
-import { drawBorder } from '../border.ts'
+import { drawBorderOfPart } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { drawLabel, textSpanOfLabel } from './label.ts'
+import { drawLabel, fitYou, textSpanOfLabel } from './label.ts'
 
 const ROWS = 9
 const TRUE_TIME_ROW = 4
@@ -19,8 +19,9 @@ const MIN_AXIS_US = 400_000
 const STAMP_ROUNDING_US = 5000
 
 const drawClock = (canvas: Canvas, x: number, width: number, clock: RulerClock): void => {
-  drawBorder(canvas, { x, y: 0, width, height: 3 })
-  drawLabel(canvas, x + 1, 0, { text: ` ${clock.name} `, tint: 'strong' }, width - 2)
+  drawBorderOfPart(canvas, { x, y: 0, width, height: 3 }, clock.name)
+  const name = fitYou(clock.name, width - 6 - stringWidth(clock.error.text))
+  drawLabel(canvas, x + 1, 0, { ...name, text: ` ${name.text} ` }, width - 2)
   if (clock.error.text)
     drawLabel(canvas, x + width - 3 - stringWidth(clock.error.text), 0, {
       ...clock.error,
@@ -148,7 +149,7 @@ export const rulerPanel = (shape: RulerShape): Panel => ({
     [
       ...shape.clocks.map(
         ({ name, reading, error, state }) =>
-          `${name}'s clock says ${[reading, error.text, state?.text].filter(Boolean).join(', ')}.`,
+          `${name.text}'s clock says ${[reading, error.text, state?.text].filter(Boolean).join(', ')}.`,
       ),
       ...shape.writes.map(describeWrite),
     ].map(text => [textSpanOfLabel({ text })]),

@@ -12,6 +12,8 @@ export interface ClusterMachine {
   readonly name: TintedLabel
   /** What the lab calls it, which takes the place of the `id`. */
   readonly called?: string | undefined
+  /** Whether the learner operates it. */
+  readonly isYou?: boolean
   readonly frame: 'plain' | 'dim' | 'highlight' | 'bad'
   readonly lines: readonly (TimerLine | readonly TintedLabel[])[]
   /** Written on the lower edge, unless a line says it. */

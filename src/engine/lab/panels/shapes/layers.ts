@@ -19,7 +19,7 @@ export interface LayerCall {
 export interface LayersShape {
   readonly kind: 'layers'
   readonly user: TintedLabel | undefined
-  readonly layers: readonly { readonly name: string; readonly timeout: string }[]
-  readonly server: { readonly name: string; readonly status: string }
+  readonly layers: readonly { readonly name: TintedLabel; readonly timeout: string }[]
+  readonly server: { readonly name: TintedLabel; readonly status: string }
   readonly calls: readonly LayerCall[]
 }

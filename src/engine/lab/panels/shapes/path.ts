@@ -35,6 +35,8 @@ export interface PathArrow extends PathLink {
   readonly slow?: 'leaves' | 'arrives' | undefined
   readonly isStopped: boolean
   readonly isOnItsWay?: boolean
+  /** Whether it has gone into the fog, where it may or may not have arrived. */
+  readonly isInFog?: boolean
 }
 
 /** Whether an arrow's mark is drawn in the row above it, beside the message that caused it. */

@@ -1,7 +1,7 @@
 import type { TintedLabel } from '../label.ts'
 
 export interface RulerClock {
-  readonly name: string
+  readonly name: TintedLabel
   readonly reading: string
   readonly error: TintedLabel
   readonly state: TintedLabel | undefined

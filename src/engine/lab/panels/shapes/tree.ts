@@ -43,4 +43,6 @@ export interface BranchRow {
 export interface BranchesShape {
   readonly kind: 'branches'
   readonly branches: readonly BranchRow[]
+  /** Whether there may be other branches, which the picture cannot show. */
+  readonly hasFog?: boolean
 }

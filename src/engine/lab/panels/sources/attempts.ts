@@ -8,8 +8,9 @@ import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { timerDueUs, timerMeaningIn } from '../../run/timer-meanings.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
+import { isInFog, isYourCrash, withFarEnds } from '../fog.ts'
 import type { TintedLabel } from '../label.ts'
-import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
+import { compileLiveLabel, compilePersonLabel, type LiveLabel } from '../live-label.ts'
 import {
   attemptOf,
   isCopy,
@@ -19,8 +20,9 @@ import {
   type ReplyOutcome,
   sentMessageOf,
 } from '../message-content.ts'
-import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
+import type { ExchangeMessage, ExchangeRow, ExchangeShape } from '../shapes/exchange.ts'
 import { troubleLabelOf } from '../trouble.ts'
+import { withViewpoint } from './exchange-fog.ts'
 
 const MAX_ATTEMPTS = 6
 
@@ -47,6 +49,8 @@ interface Attempt {
   /** Whether this was the last attempt that the server answered before it forgot the key. */
   readonly isLastWithKey?: boolean
   readonly reply?: Reply
+  /** Whether the learner's machine has crashed since. */
+  readonly isForgotten?: boolean
 }
 
 interface AttemptsState {
@@ -151,6 +155,7 @@ const observe = (
       attempts = withReply(attempts, sent, event, run)
     if (effect.type === 'lost') attempts = withFate(attempts, effect.message, 'lost')
   }
+  if (isYourCrash(event, run)) attempts = attempts.map(attempt => ({ ...attempt, isForgotten: true }))
   const excess = Math.max(0, attempts.length - MAX_ATTEMPTS)
   return attempts === state.attempts ? state : { attempts: attempts.slice(excess), earlier: state.earlier + excess }
 }
@@ -191,6 +196,12 @@ const serverCell = (
   const seconds = (expiryUs - run.nowUs) / 1e6
   return { text: `${text}: ${seconds.toFixed(seconds < 9.95 ? 1 : 0)} s`, tint: 'cyan' }
 }
+
+/** The caller never sees a copy that the network has made, and the server cannot tell that it has done a thing twice. */
+const attemptsInSight = (attempts: readonly Attempt[], isCaller: boolean): readonly Attempt[] =>
+  attempts
+    .filter(({ isForgotten, request }) => !isForgotten && !(isCaller && isCopy(request.message)))
+    .map(attempt => (attempt.result === 'applied again' ? { ...attempt, result: 'applied' } : attempt))
 
 export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'attempts'>, AttemptsState> = (
   definition,
@@ -239,24 +250,24 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
   return {
     machines: [caller, server],
     observe: (state = EMPTY, event, run) => observe(state, event, run, caller, server),
-    picture: (run, page, { attempts, earlier } = EMPTY) => ({
-      title: definition.title,
-      shapes: [
-        {
-          kind: 'exchange',
-          above: user(run, page) ?? { text: '' },
-          left: {
-            name: { text: valueWithNodeLabels(run.lab, caller), tint: page.colourOf(caller) },
-            state: troubleLabelOf(run, caller) ?? callerState(run, page),
-          },
-          right: {
-            name: { text: valueWithNodeLabels(run.lab, server), tint: page.colourOf(server) },
-            state: troubleLabelOf(run, server) ?? serverState(run, page),
-          },
-          attempts: attempts.map(attempt => rowsOf(attempt, attempt === attempts.at(-1), run)),
-          earlier,
-        },
-      ],
-    }),
+    supportsFog: machine => machine === caller || machine === server,
+    picture: (run, pageContext, { attempts: all, earlier } = EMPTY) => {
+      const page = withFarEnds(pageContext, [caller, server])
+      const attempts =
+        isInFog(page, caller) || isInFog(page, server) ? attemptsInSight(all, isInFog(page, server)) : all
+      const boxOf = (node: NodeId, state: LiveLabel): ExchangeShape['left'] => ({
+        name: { text: valueWithNodeLabels(run.lab, node), tint: page.colourOf(node) },
+        state: troubleLabelOf(run, node) ?? state(run, page),
+      })
+      const shape: ExchangeShape = {
+        kind: 'exchange',
+        above: user(run, page) ?? { text: '' },
+        left: boxOf(caller, callerState),
+        right: boxOf(server, serverState),
+        attempts: attempts.map(attempt => rowsOf(attempt, attempt === attempts.at(-1), run)),
+        earlier,
+      }
+      return { title: definition.title, shapes: [withViewpoint(shape, page, caller, server)] }
+    },
   }
 }

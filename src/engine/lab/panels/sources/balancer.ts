@@ -11,6 +11,7 @@ import { nodeLabelOf } from '../../naming/node-labels.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { nameOfPart } from '../fog.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
@@ -119,7 +120,7 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
             users: users(run, pageContext) ?? { text: 'clients' },
             failedOnTheWay: state.failedOnTheWay,
             delay: delayText(run, balancer),
-            balancer: nameOf(balancer, run, pageContext),
+            balancer: nameOfPart(pageContext, balancer, nameOf(balancer, run, pageContext)),
             isBalancerDown: isDown(run, balancer),
             servers: boxes
               .filter(({ server }) => run.servers.includes(server))

@@ -12,10 +12,12 @@ import { nodeLabelOf } from '../../naming/node-labels.ts'
 import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { fogOf, isInFog, nameOfPart } from '../fog.ts'
 import type { TintedLabel } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { BranchRow, BranchRowElement } from '../shapes/tree.ts'
 
+const TITLE = 'the chain of blocks'
 const HIDE_WHEN_BLOCKS_BEHIND = 3
 
 type Peer = BlockchainDetails & { readonly id: NodeId }
@@ -30,7 +32,9 @@ type DeliveryBlockByMerchant = Readonly<Record<string, string>>
 
 interface BlockchainView {
   readonly deliveries: DeliveryBlockByMerchant
+  /** In fog, only those in sight. */
   readonly peers: readonly Peer[]
+  readonly hasFog: boolean
   /** The height of the longest chain that has been published, as opposed to mined in secret. */
   readonly height: number
   pathTo(id: string): ChainSegment
@@ -74,7 +78,7 @@ const MAX_COUNTABLE_BLOCKS = 12
 const captionOf = (
   ownBlocks: ChainSegment,
   isForked: boolean,
-  { peers, height, name }: BlockchainView,
+  { peers, height, name, hasFog }: BlockchainView,
 ): TintedLabel | undefined => {
   const leaf = ownBlocks.at(-1)!
   const lead = leaf.height - height
@@ -91,7 +95,7 @@ const captionOf = (
       text: `the public chain${ownBlocks.length > MAX_COUNTABLE_BLOCKS ? `, ${formatCount(leaf.height, 'block')} long` : ''}`,
     }
   if (followers.length < peers.length) return { text: `followed by ${followers.map(({ id }) => name(id)).join(', ')}` }
-  if (isForked) return { text: '★ longest, so all follow it', tint: 'strong' }
+  if (isForked) return { text: hasFog ? '★ longest, so you follow it' : '★ longest, so all follow it', tint: 'strong' }
   return { text: leaf.height === 0 ? 'no blocks yet' : formatCount(leaf.height, 'block'), tint: 'dim' }
 }
 
@@ -187,16 +191,37 @@ const partitionAside = (sides: Sides, lab: Lab): string =>
     ? `cut: ${sides.map(side => side.map(id => nodeLabelOf(lab, id)).join('+')).join(' | ')}`
     : 'network partitioned'
 
-const networkLine = (sides: Sides, lab: Lab, { colourOf }: PanelPageContext): readonly TintedLabel[] => [
+const networkLine = (sides: Sides, lab: Lab, page: PanelPageContext): readonly TintedLabel[] => [
   { text: 'network: ' },
   ...sides.flatMap((group, index): readonly TintedLabel[] => [
     ...(index === 0 ? [] : [{ text: ' ✗ partition ✗ ', tint: 'bad' } as const]),
     ...group.flatMap((id, position) => [
       ...(position === 0 ? [] : [{ text: '──' }]),
-      { text: nodeLabelOf(lab, id), tint: colourOf(id) },
+      nameOfPart(page, id, { text: nodeLabelOf(lab, id), tint: page.colourOf(id) }),
     ]),
   ]),
 ]
+
+/** The miners' power, and a line for each merchant. */
+const linesOnPeers = (
+  { peers, deliveries, name }: BlockchainView,
+  blocks: readonly BlockDetails[],
+  run: RunView,
+  pageContext: PanelPageContext,
+): readonly (readonly TintedLabel[])[] => {
+  // A what-if may change one miner's power and leave the others'.
+  const isWhole = !run.lab.departures?.nodes.length || sum(peers.map(peer => peer.hashPowerPercent)) === 100
+  const shares = peers
+    .filter(({ hashPowerPercent }) => hashPowerPercent > 0)
+    .map(({ id, hashPowerPercent }) => ({
+      text: ` ■ ${name(id)} ${hashPowerPercent}${isWhole ? '%' : ' parts'}`,
+      tint: pageContext.colourOf(id),
+    }))
+  const sales = peers
+    .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
+    .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks, deliveries)])
+  return [[{ text: 'mining power:' }, ...shares], ...sales]
+}
 
 export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
@@ -214,10 +239,15 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       if (merchant === undefined || !wasPaidForLatestDelivery({ ...merchant, id: note.node })) return deliveries
       return { ...deliveries, [note.node]: merchant.tip }
     },
-    picture: (run, pageContext, deliveries = {}) => {
+    supportsFog: machine => lab.names.servers.includes(machine),
+    picture: (run, pageContext, allDeliveries = {}) => {
+      const hasFog = fogOf(pageContext) !== null
+      const deliveries = Object.fromEntries(
+        Object.entries(allDeliveries).filter(([id]) => !isInFog(pageContext, id as NodeId)),
+      )
       const peers = run.servers.flatMap(id => {
         const details = run.details(id).blockchain
-        return details ? { ...details, id } : []
+        return details && !isInFog(pageContext, id) ? { ...details, id } : []
       })
       const byId = new Map(peers.flatMap(peer => peer.blocks.map(block => [block.id, block] as const)))
       const blocks = [...byId.values()]
@@ -229,33 +259,25 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       const name = (id: string): string => lookup(displayNames, id) ?? displayNameOf(run.lab, id as NodeId)
       const blockchain = {
         peers,
+        hasFog,
         deliveries,
         pathTo,
         name,
         height: Math.max(...peers.map(({ tip }) => byId.get(tip)?.height ?? 0)),
       }
-      // A what-if may change one miner's power and leave the others'.
-      const isWhole = !run.lab.departures?.nodes.length || sum(peers.map(peer => peer.hashPowerPercent)) === 100
-      const shares = peers
-        .filter(({ hashPowerPercent }) => hashPowerPercent > 0)
-        .map(({ id, hashPowerPercent }) => ({
-          text: ` ■ ${name(id)} ${hashPowerPercent}${isWhole ? '%' : ' parts'}`,
-          tint: pageContext.colourOf(id),
-        }))
-      const sales = peers
-        .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
-        .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks, deliveries)])
+      const branches = branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext)
+      if (hasFog) return { title: TITLE, isYours: true, shapes: [{ kind: 'branches', branches, hasFog }] }
       const sides = sidesOf(
         peers.map(({ id }) => id),
         run,
       )
       const links = definition.network ? [networkLine(sides, run.lab, pageContext)] : []
       return {
-        title: 'the chain of blocks',
+        title: TITLE,
         aside: !definition.network && sides.length > 1 ? partitionAside(sides, run.lab) : undefined,
         shapes: [
-          { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
-          { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },
+          { kind: 'branches', branches },
+          { kind: 'text', lines: [...links, ...linesOnPeers(blockchain, blocks, run, pageContext)] },
         ],
       }
     },

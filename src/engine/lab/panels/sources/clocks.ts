@@ -10,7 +10,8 @@ import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { valueWithNodeLabels } from '../../naming/node-labels.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
-import type { PanelDataSourceFactory } from '../data-source.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { isYou, nameOfPart } from '../fog.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import { BLANK, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
@@ -103,14 +104,14 @@ const readingUs = (node: NodeId, run: RunView): number =>
 
 const uncertaintyMs = (node: NodeId, run: RunView): number => run.fact(node, FACT_LABELS.uncertainty)?.amount ?? 0
 
-const clockOf = (node: NodeId, run: RunView, state: TintedLabel | undefined): RulerClock => {
+const clockOf = (node: NodeId, run: RunView, page: PanelPageContext, state: TintedLabel | undefined): RulerClock => {
+  const name = nameOfPart(page, node, { text: valueWithNodeLabels(run.lab, node), tint: 'strong' })
   // A node's correction of its clock dies with it.
-  if (run.status(node) === 'down')
-    return { name: valueWithNodeLabels(run.lab, node), reading: 'unknown', error: BLANK, state }
+  if (run.status(node) === 'down') return { name, reading: 'unknown', error: BLANK, state }
   const errorMs = Math.round((readingUs(node, run) - run.nowUs) / 1000)
   const uncertainty = uncertaintyMs(node, run)
   return {
-    name: valueWithNodeLabels(run.lab, node),
+    name,
     reading: `${formatUsAsSeconds(readingUs(node, run))}${uncertainty > 0 ? ` +/-${formatUsAsSeconds(uncertainty * 1000)}` : ''}`,
     error:
       errorMs === 0
@@ -164,6 +165,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
         return band
           ? {
               title,
+              isYours: isYou(page, node),
               aside: `uncertainty ${formatUncertainty(band.uncertaintyUs)}`,
               shapes: [band, ...caption(run, page)],
             }
@@ -189,6 +191,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
                 clockOf(
                   node,
                   run,
+                  page,
                   (run.status(node) === 'up' ? undefined : troubleLabelOf(run, node)) ?? state(run, page),
                 ),
               ),

@@ -11,6 +11,7 @@ import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { isYou } from '../fog.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
 import { sentMessageOf } from '../message-content.ts'
@@ -159,6 +160,7 @@ const compileMachine = (definition: Definition, node: NodeId, site: string, lab:
     at: (run: RunView, pageContext: PanelPageContext, state: ClusterState): SiteMachine & StarMachine => ({
       ...headOf(run, state, node),
       called: nodeLabelOf(run.lab, node),
+      isYou: isYou(pageContext, node),
       lines: linesOf(run, pageContext, state),
       trouble:
         run.status(node) === 'down' || (timers && run.status(node) === 'paused')

@@ -7,7 +7,9 @@ import { requireNode } from '../../definition/resolve-nodes.ts'
 import { valueWithNodeLabels } from '../../naming/node-labels.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
-import type { PanelDataSourceFactory } from '../data-source.ts'
+import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { fogOf, isInFog, isYou, nameOfPart, withFarEnds } from '../fog.ts'
+import { FOG } from '../label.ts'
 import { compilePersonLabel } from '../live-label.ts'
 import {
   attemptOf,
@@ -151,6 +153,33 @@ const sentLabel = (us: number): ShrinkingLabel => {
   return { texts: [`${seconds} s`, `${seconds}`], tint: 'plain' }
 }
 
+const IN_FOG: ShrinkingLabel = { texts: [FOG.text, FOG.text[0]!], words: FOG.text, tint: 'fog' }
+
+/** The machine does not see what becomes of its calls, and knows of those above it only once they make it call. */
+const callsInSight = (
+  calls: readonly LayerCall[],
+  callers: readonly NodeId[],
+  page: PanelPageContext,
+): readonly LayerCall[] =>
+  isYou(page, callers[0])
+    ? calls.map(({ state, atServer }) => ({
+        state,
+        causes: [],
+        atServer: { result: IN_FOG, sent: atServer?.sent ?? { texts: [], tint: 'plain' } },
+      }))
+    : calls
+        .map(call => ({
+          state: isInFog(page, callers[0]!) ? IN_FOG : call.state,
+          causes: callsInSight(call.causes, callers.slice(1), page),
+        }))
+        .filter(({ causes }) => causes.length > 0)
+
+/** Without what only the network knows, and without the calls that a crash has wiped from memory. */
+const attemptsInSight = (attempts: readonly Attempt[], page: PanelPageContext): readonly Attempt[] =>
+  attempts
+    .filter(({ request, callerCrashedUs }) => !isCopy(request) && !(callerCrashedUs && isYou(page, request.from)))
+    .map(({ lost: _, ...attempt }) => attempt)
+
 export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'layers'>, LayersState> = (
   definition,
   lab,
@@ -185,8 +214,15 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
 
   return {
     observe: (state = EMPTY, event, run) => observe(state, event, run, nodes[0]!, server),
-    picture: (run, page, { attempts } = EMPTY) => {
-      const status = server in run.world.nodes ? run.status(server) : 'up'
+    supportsFog: machine => callers.includes(machine),
+    picture: (run, pageContext, { attempts } = EMPTY) => {
+      const page = withFarEnds(pageContext, nodes)
+      const hasFog = fogOf(page) !== null
+      // Of the layers below the machine, one row of fog is enough.
+      const shown = hasFog ? nodes.slice(0, nodes.findIndex(node => isYou(page, node)) + 2) : nodes
+      const last = shown.at(-1)!
+      const status = last in run.world.nodes && !hasFog ? run.status(last) : 'up'
+      const headingOf = (node: NodeId) => nameOfPart(page, node, { text: nameOf(node, run), tint: 'strong' })
       return {
         title: definition.title,
         aside: run.history.filter(({ client }) => client === nodes[0]).length > 1 ? 'the latest only' : undefined,
@@ -194,15 +230,14 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
           {
             kind: 'layers',
             user: user(run, page),
-            layers: callers.map(node => {
+            layers: shown.slice(0, -1).map(node => {
               const { timeoutMs } = policyOf(run, node)
-              return { name: nameOf(node, run), timeout: timeoutMs ? `${timeoutMs / 1000} s` : 'none' }
+              return { name: headingOf(node), timeout: timeoutMs ? `${timeoutMs / 1000} s` : 'none' }
             }),
-            server: {
-              name: nameOf(server, run),
-              status: status === 'up' ? '' : status === 'paused' ? 'frozen' : status,
-            },
-            calls: callsOf(attempts, run),
+            server: { name: headingOf(last), status: status === 'up' ? '' : status === 'paused' ? 'frozen' : status },
+            calls: hasFog
+              ? callsInSight(callsOf(attemptsInSight(attempts, page), run), callers, page)
+              : callsOf(attempts, run),
           },
           ...caption(run, page),
         ],

@@ -2,13 +2,14 @@ import type { LogEntryDetails, ReplicatedLogDetails } from '../../../kernel/deta
 import type { NodeId } from '../../../kernel/ids.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { CATEGORICAL_COLOURS } from '../../definition/panels/vocabulary.ts'
-import { struckLabel, type Tint, type TintedLabel } from '../label.ts'
+import { struckLabel, type Tint, type TintedLabel, YOU } from '../label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
   /** The Raft role or, for a node that is not running, its status, such as `down`. */
   readonly name: string
+  readonly isYou: boolean
   readonly role: string
   /** False for a node that is down, and for a leader, even a paused one. */
   readonly hasElectionTimer?: boolean
@@ -318,10 +319,13 @@ const nameAndRoleOf = (logs: readonly RaftLogView[], { name, role, term }: RaftL
   return `${name} ${isDeposed ? 'old leader' : role}`
 }
 
-const headOf = ({ logs }: RaftLogsPanelData, log: RaftLogView): GridCell => ({
-  text: nameAndRoleOf(logs, log) + starOf(logs, log),
-  tint: log.role === 'down' ? 'bad' : (log.tint ?? (log.role === 'leader' ? 'strong' : 'plain')),
-})
+const headOf = ({ logs }: RaftLogsPanelData, log: RaftLogView): GridCell =>
+  log.isYou
+    ? { ...YOU, text: nameAndRoleOf(logs, { ...log, name: YOU.text }) + starOf(logs, log) }
+    : {
+        text: nameAndRoleOf(logs, log) + starOf(logs, log),
+        tint: log.role === 'down' ? 'bad' : (log.tint ?? (log.role === 'leader' ? 'strong' : 'plain')),
+      }
 
 const rowWithoutCells = (data: RaftLogsPanelData, log: RaftLogView): Omit<GridRow, 'cells'> => ({
   head: { ...headOf(data, log), detail: termLabelOf(data, log) },

@@ -8,6 +8,7 @@ import { nodeLabelOf } from '../../naming/node-labels.ts'
 import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { isYou } from '../fog.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridRow } from '../shapes/grid.ts'
 import { statusWordOf } from '../trouble.ts'
@@ -90,7 +91,7 @@ const timerOf = (
   return { share: leftUs / longestCountdownUs(countdowns), text: `${formatUsAsSeconds(leftUs, 1)} s left` }
 }
 
-export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): readonly RaftLogView[] => {
+export const raftLogViewsOf = (run: RunView, page: PanelPageContext): readonly RaftLogView[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
@@ -107,7 +108,8 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
       name: nodeLabelOf(run.lab, node),
       role,
       hasElectionTimer: role !== 'down' && run.view(node).role !== 'leader',
-      tint: colourOf(node),
+      tint: page.colourOf(node),
+      isYou: isYou(page, node),
       isCutOff: !isLinkedToMajority,
       wallBelow: endsSide ? 'partition' : undefined,
     }

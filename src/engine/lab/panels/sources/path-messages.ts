@@ -13,13 +13,14 @@ import type { LiveLabel } from '../live-label.ts'
 import { attemptOf, gistOf, isCopy, originalOf, resultOfReply, sentMessageOf } from '../message-content.ts'
 import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../shapes/path.ts'
 
-interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
+export interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
   /** Absent in a row that has only a mark. */
   readonly id?: MessageRecord['id']
   readonly op?: MessageRecord['info']['op']
   readonly text: string
   readonly value?: string | undefined
-  readonly fate?: 'arrived' | 'lost'
+  /** It is `unknown` if it has gone into the fog. */
+  readonly fate?: 'arrived' | 'lost' | 'unknown'
   readonly isRetry?: boolean
 }
 
@@ -53,7 +54,7 @@ export const textOf = (message: MessageRecord, event: TraceEvent, run: RunView):
   return [verb, lookup(valueLabels, name) ?? lookup(DEFAULT_WORDS, name) ?? name].filter(Boolean).join(' ')
 }
 
-const positionOf = (node: NodeId, boxes: readonly MessageBox[]): number =>
+export const positionOf = (node: NodeId, boxes: readonly MessageBox[]): number =>
   boxes.findIndex(({ nodes }) => nodes.includes(node))
 
 /** Undefined for a message that is not drawn. A sync that carries no value would crowd out the story. */
@@ -62,6 +63,14 @@ export const linkOf = (message: MessageRecord, boxes: readonly MessageBox[]): Pa
   const [from, to] = [positionOf(message.from, boxes), positionOf(message.to, boxes)]
   const isBackground = purpose === 'heartbeat' || (purpose === 'repair' && word === undefined)
   return from < 0 || to < 0 || from === to || isBackground ? undefined : { from, to }
+}
+
+/** `event` is the one that sends it. */
+export const messageOf = (record: MessageRecord, link: PathLink, event: TraceEvent, run: RunView): Message => {
+  const { id, info } = record
+  const key = attemptOf(record, run).session?.seq
+  const text = `${textOf(record, event, run)}${key === undefined ? '' : ` #${key}`}`
+  return { id, op: info.op, ...link, text, value: info.word }
 }
 
 /** Whether a command has at least doubled the link's latency. */
@@ -87,7 +96,7 @@ const mustFollow = (message: Message, earlier: Message): boolean =>
   (message.mark ?? earlier.mark ?? message.slow ?? earlier.slow) !== undefined ||
   overlap(message, earlier)
 
-const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boolean): MessageRows => {
+export const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boolean): MessageRows => {
   const { from, to, text, op } = sent
   const involvesSender = (earlier: Message): boolean => earlier.from === from || earlier.to === from
   const previous = rows.findLast(row => row.some(involvesSender))?.findLast(involvesSender)
@@ -106,7 +115,7 @@ const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boolean): Me
     : rows.with(-1, [...last, message])
 }
 
-const withChange = (rows: MessageRows, { id }: MessageRecord, change: Partial<Message>): MessageRows =>
+export const withChange = (rows: MessageRows, { id }: MessageRecord, change: Partial<Message>): MessageRows =>
   rows.map(row => row.map(message => (message.id === id ? { ...message, ...change } : message)))
 
 /** A message also counts as slow if its receiver has since got one that is drawn well below it. */
@@ -153,11 +162,8 @@ export const observeMessages = (
     const link = linkOf(message, boxes)
     if (link === undefined) continue
     if (sentMessageOf(effect, event)) {
-      const { id, info } = message
       const slow = isSlowed(message.from, message.to, run) ? 'leaves' : undefined
-      const key = attemptOf(message, run).session?.seq
-      const text = `${textOf(message, event, run)}${key === undefined ? '' : ` #${key}`}`
-      const sent: Message = { id, op: info.op, ...link, text, value: info.word, mark: marked?.mark, slow }
+      const sent: Message = { ...messageOf(message, link, event, run), mark: marked?.mark, slow }
       rows = withSent(rows, sent, run.lab.departures !== undefined)
     }
     marked = undefined
@@ -189,12 +195,26 @@ export const latestRows = (rows: MessageRows, count: number): MessageRows => {
 }
 
 const tintOf = ({ fate, value }: Message, { colourOf }: PanelPageContext): Tint =>
-  fate === 'arrived' ? (value && colourOf(value)) || 'plain' : fate === 'lost' ? 'bad' : 'highlight'
+  fate === 'arrived' || fate === 'unknown'
+    ? (value && colourOf(value)) || 'plain'
+    : fate === 'lost'
+      ? 'bad'
+      : 'highlight'
 
 export const arrowOf = (message: Message, pageContext: PanelPageContext): PathArrow => {
   const { from, to, text, mark, slow, fate } = message
   const label = { text, tint: tintOf(message, pageContext) }
-  return { from, to, label, isLabelAtLeft: true, mark, slow, isStopped: fate === 'lost', isOnItsWay: !fate }
+  return {
+    from,
+    to,
+    label,
+    isLabelAtLeft: true,
+    mark,
+    slow,
+    isStopped: fate === 'lost',
+    isOnItsWay: !fate,
+    isInFog: fate === 'unknown',
+  }
 }
 
 export const pathRowsOf = (rows: MessageRows, count: number, pageContext: PanelPageContext): readonly PathRow[] => {

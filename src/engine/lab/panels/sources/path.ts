@@ -9,14 +9,15 @@ import { possibleProtocols } from '../../definition/possible-protocols.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { parseConditionAtPath } from '../../definition/resolve-tasks.ts'
 import { valueWithNodeLabels } from '../../naming/node-labels.ts'
-import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import { BLANK, struckLabel } from '../label.ts'
+import { fogOf, isInFog, isSeenToHold, isYou, nameOfPart } from '../fog.ts'
+import { BLANK, FOG, struckLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import type { PathArrow, PathLine, PathShape } from '../shapes/path.ts'
+import type { PathArrow, PathBox, PathLine, PathRow, PathShape } from '../shapes/path.ts'
 import { nodeNamed, troubleLabelOf } from '../trouble.ts'
+import { MAX_ROWS_IN_FOG, NOTHING_SEEN, observeSeenMessages, type SeenMessages } from './path-fog.ts'
 import {
   latestRows,
   type MessageBox,
@@ -87,13 +88,14 @@ type RowOrder = readonly { readonly row: number; readonly text: string }[]
 interface PathState {
   readonly order: RowOrder
   readonly messages: MessageRows
+  readonly seen: SeenMessages
   /** Empty except in a what-if. */
   readonly summary: Summary
   /** By box. An entry that is gone stays here, to be struck through. */
   readonly entries: readonly (RememberedTtlEntry | undefined)[]
 }
 
-const NOTHING_YET: PathState = { order: [], messages: [], summary: [], entries: [] }
+const NOTHING_YET: PathState = { order: [], messages: [], seen: NOTHING_SEEN, summary: [], entries: [] }
 
 const withChangedRowsLast = (order: RowOrder, rows: readonly ArrowRow[], run: RunView): RowOrder => {
   const texts = rows.map(({ arrows }) => arrows[0]?.(run, NO_PAGE)?.label.text)
@@ -125,8 +127,8 @@ const compileArrow = (
   const condition = stopped && parseConditionAtPath(stopped, lab.names, [...path, 'stopped'])
   return (run, pageContext) => {
     const label = liveLabel(run, pageContext)
-    if (label === undefined) return undefined
-    const isStopped = condition ? conditionHolds(condition, run) : false
+    if (label === undefined || (label === FOG && fogOf(pageContext))) return undefined
+    const isStopped = condition ? isSeenToHold(condition, pageContext, run) : false
     return { from, to, label, above: above(run, pageContext), isStopped }
   }
 }
@@ -192,6 +194,44 @@ const headingOf = (node: NodeId, boxes: ReturnType<typeof compileBoxes>, { lab }
 const nodesInWhatIf = ({ name, nodes }: MessageBox & { readonly name: string }, lab: Lab): readonly NodeId[] =>
   nodes.length > 0 ? nodes : [nodeNamed(lab, name) ?? []].flat()
 
+type Box = ReturnType<typeof compileBoxes>[number]
+
+const boxOf = (
+  box: Box,
+  entry: RememberedTtlEntry | undefined,
+  run: RunView,
+  page: PanelPageContext,
+  nameOf: (node: NodeId) => string,
+): PathBox => {
+  const { name, heading, lines, nodes } = box
+  const node = nodes.find(id => troubleLabelOf(run, id)) ?? nodes[0]
+  const own = lines.map(line => line(run, page))
+  const members = page.viewpoint ? nodesInWhatIf(box, run.lab) : []
+  if (fogOf(page) && members.every(id => isInFog(page, id)))
+    return {
+      name: { text: heading, tint: 'dim' },
+      lines: [...(box.entry ? [FOG, FOG] : []), ...own.map(line => line ?? FOG)],
+    }
+  const trouble = troubleLabelOf(run, node)
+  const isDown = node !== undefined && run.world.nodes[node]?.status === 'down' && !isInFog(page, node)
+  const texts = [
+    ...(node && box.entry ? entryLines(entry, node, box.entry, run, page, nameOf) : []),
+    ...own.map(line => line ?? BLANK),
+  ]
+  const you = members.find(id => isYou(page, id))
+  return {
+    name: nameOfPart(page, you, { text: heading, tint: page.colourOf(name) ?? 'strong' }),
+    isDown,
+    trouble,
+    lines: trouble && isDown ? texts.map(() => BLANK) : texts,
+  }
+}
+
+const drawnRow = ({ isTall, arrows }: ArrowRow, run: RunView, page: PanelPageContext): PathRow => ({
+  isTall,
+  arrows: upToFirstStop(arrows.flatMap(arrow => arrow(run, page) ?? [])),
+})
+
 /** Real messages take more rows than the arrows that an author draws in their place. */
 const EXTRA_SUMMARY_ROWS = 2
 
@@ -218,49 +258,38 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
   return {
     machines: inWhatIf.boxes.flatMap(({ nodes }) => nodes),
     fitsOneStory: definition.oneStory ?? (messageRows === 0 && inWhatIf.boxes.some(({ nodes }) => nodes.length === 0)),
+    // The order of such rows depends on what happens in the fog.
+    supportsFog: () => arrowRows === 0,
     observe: (state, event, run) => {
       const { boxes, arrowRows, summaryRows } = partsOf(run)
       if (messageRows + arrowRows + summaryRows === 0 && boxes.every(({ entry }) => !entry)) return state
-      const { order, messages, summary, entries } = state ?? NOTHING_YET
+      const { order, messages, seen, summary, entries } = state ?? NOTHING_YET
       return {
         order: arrowRows > 0 ? withChangedRowsLast(order, rows, run) : [],
         messages: messageRows > 0 ? latestRows(observeMessages(messages, event, run, lab, boxes), messageRows) : [],
+        seen: messageRows > 0 ? observeSeenMessages(seen, event, run, boxes) : seen,
         summary: summaryRows > 0 ? observeSummary(summary, event, run, boxes) : [],
         entries: boxes.map(({ nodes: [node], entry }, position) =>
           node && entry ? entryAfterEvent(entries[position], node, entry, event, run) : undefined,
         ),
       }
     },
-    picture: (run, pageContext, { order, messages, summary, entries } = NOTHING_YET) => {
+    picture: (run, pageContext, { order, messages, seen, summary, entries } = NOTHING_YET) => {
       const { boxes, rows, arrowRows, summaryRows } = partsOf(run)
+      const fog = fogOf(pageContext)
+      const messagesInClear = (): readonly PathRow[] =>
+        messageRows === 0 || isRepetitive(summary)
+          ? summaryRowsOf(summary, summaryRows, run, pageContext)
+          : pathRowsOf(messages, messageRows, pageContext)
       const shape: PathShape = {
         kind: 'path',
         lineNames,
-        boxes: boxes.map(({ name, heading, lines, nodes, entry }, position) => {
-          const node = nodes.find(id => troubleLabelOf(run, id)) ?? nodes[0]
-          const trouble = troubleLabelOf(run, node)
-          const isDown = node !== undefined && run.world.nodes[node]?.status === 'down'
-          const texts = [
-            ...(node && entry ? entryLines(entries[position], node, entry, run, pageContext, namesIn(run)) : []),
-            ...lines.map(line => line(run, pageContext) ?? BLANK),
-          ]
-          return {
-            name: { text: heading, tint: pageContext.colourOf(name) ?? 'strong' },
-            isDown,
-            trouble,
-            lines: trouble && isDown ? texts.map(() => BLANK) : texts,
-          }
-        }),
+        boxes: boxes.map((box, position) => boxOf(box, entries[position], run, pageContext, namesIn(run))),
         rows: [
-          ...shownRows(rows, order, arrowRows).map(({ isTall, arrows }) => ({
-            isTall,
-            arrows: upToFirstStop(arrows.flatMap(arrow => arrow(run, pageContext) ?? [])),
-          })),
-          ...(messageRows === 0 || isRepetitive(summary)
-            ? summaryRowsOf(summary, summaryRows, run, pageContext)
-            : pathRowsOf(messages, messageRows, pageContext)),
+          ...shownRows(rows, order, arrowRows).map(row => drawnRow(row, run, pageContext)),
+          ...(fog ? pathRowsOf(seen.rows, Math.min(messageRows, MAX_ROWS_IN_FOG), pageContext) : messagesInClear()),
         ],
-        slowLinks: slowLinksOf(boxes, run),
+        slowLinks: (fog?.showsDelays ?? true) ? slowLinksOf(boxes, run) : [],
       }
       const corner = (rows.length > 0 && legend(run, pageContext)) || aside(run, pageContext)
       return { title, aside: corner?.text, shapes: [shape, ...notes(run, pageContext)] }

@@ -11,6 +11,7 @@ import type { RunView } from '../../run/run-view.ts'
 import { failureTextOf } from '../../story/default-sentences.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { nameOfPart } from '../fog.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { MachineBox } from '../shapes/boxes.ts'
@@ -204,7 +205,10 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
         ![write, read].some(one => run.lab.departures && latestRequestIfFailed(run, one?.clientOp.client))
       const boxes = run.servers.map(
         (node): MachineBox => ({
-          name: { text: nodeLabelOf(run.lab, node), tint: pageContext.colourOf(node) ?? 'strong' },
+          name: nameOfPart(pageContext, node, {
+            text: nodeLabelOf(run.lab, node),
+            tint: pageContext.colourOf(node) ?? 'strong',
+          }),
           ...statusOf(run, node, state),
           parts: partsOf(contentsOf(run, node, key), state.lastHeld.get(node), labelOf),
           remarks: remarks.map(remark => remark.of(node) ?? BLANK),

@@ -9,7 +9,7 @@ import { formatStoredValue } from '../../naming/value-text.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import { isInFog, isYourCrash, withClientsInFog } from '../fog.ts'
+import { isInFog, isYourCrash, withFarEnds } from '../fog.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { originalOf, reportedCountOf, sentMessageOf, sequenceNumberOf } from '../message-content.ts'
@@ -246,7 +246,7 @@ export const createStreamDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
     observe: (state = EMPTY, event, run) => observe(state, event, run, ends),
     supportsFog: machine => machine === sender || machine === receiver,
     picture: (run, pageContext, { rows: all, earlier } = EMPTY) => {
-      const page = withClientsInFog(pageContext)
+      const page = withFarEnds(pageContext, [sender, receiver])
       const asSeen = isInFog(page, sender) ? asReceiverSees : isInFog(page, receiver) ? asSenderSees : undefined
       const rows = asSeen ? all.filter(({ isForgotten }) => !isForgotten).flatMap(asSeen) : all
       const shape: ExchangeShape = {

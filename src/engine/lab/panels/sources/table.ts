@@ -6,9 +6,11 @@ import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import { BLANK, type TintedLabel } from '../label.ts'
+import { isYou, nameOfPart } from '../fog.ts'
+import { BLANK, FOG, type TintedLabel } from '../label.ts'
 import { compileLabel } from '../live-label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
+import { nodeNamed } from '../trouble.ts'
 
 type Definition = PanelDefinitionOf<'table'>
 type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefined
@@ -33,6 +35,12 @@ const cellOf = (label: TintedLabel | undefined, { colourOf }: PanelPageContext):
   }
 }
 
+/** A heading stands for the node of its row, or else for the node whose name it bears. */
+const headingOf = (label: TintedLabel | undefined, run: RunView, page: PanelPageContext, ofRow?: NodeId) => {
+  const node = label && page.viewpoint && (ofRow ?? nodeNamed(run.lab, label.text))
+  return label && isYou(page, node) ? nameOfPart(page, node, label) : label
+}
+
 const compileRow = (
   row: Definition['rows'][number],
   compile: LabelCompiler,
@@ -47,7 +55,7 @@ const compileRow = (
     const isAbsent = node !== undefined && run.world.nodes[node] === undefined
     if (isAbsent || visibility(run, pageContext) === undefined) return undefined
     return {
-      head: cellOf(head(run, pageContext), pageContext),
+      head: cellOf(headingOf(head(run, pageContext), run, pageContext, node), pageContext),
       cells: cells.map(cell => cellOf(cell(run, pageContext), pageContext)),
       note: note(run, pageContext),
     }
@@ -71,7 +79,7 @@ const compileFrames = (
   return (run, pageContext) => {
     for (const { columnIndexes, live } of choices) {
       const label = live(run, pageContext)
-      if (label !== undefined) return { columnIndexes, label }
+      if (label !== undefined && label !== FOG) return { columnIndexes, label }
     }
     return choices.length > 0 ? { columnIndexes: [], label: BLANK } : undefined
   }
@@ -96,12 +104,13 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
   })
   return {
     fitsOneStory: !anyRun,
+    supportsFog: () => true,
     picture: (run, pageContext) => {
       const grid: GridShape = {
         kind: 'grid',
         corner,
         cellWidth,
-        columns: columns.map(head => head(run, pageContext) ?? BLANK),
+        columns: columns.map(head => headingOf(head(run, pageContext), run, pageContext) ?? BLANK),
         rows: rows.flatMap(row => row(run, pageContext) ?? []),
         frame: frame(run, pageContext),
       }

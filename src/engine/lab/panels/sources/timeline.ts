@@ -13,14 +13,15 @@ import { parseCondition } from '../../language/condition-text.ts'
 import { isInNodeSet } from '../../language/node-set.ts'
 import { replaceWildcardWithNode } from '../../language/wildcard.ts'
 import { withNodeLabels } from '../../naming/node-labels.ts'
-import { conditionHolds, matchingFindings } from '../../run/condition-holds.ts'
+import { matchingFindings } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { toPlaceholderValues } from '../../story/sentence.ts'
 import { compileNotes } from '../caption.ts'
-import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import type { PanelDataSourceFactory, PanelPageContext, Viewpoint } from '../data-source.ts'
+import { fogOf, isInFog, isSeenToHold, isYou, isYourCrash, nameOfPart, viewpointInFog } from '../fog.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import { compileHeading } from '../heading.ts'
-import { BLANK, type TintedLabel } from '../label.ts'
+import { BLANK, FOG, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import {
   formatAxisHours,
@@ -50,8 +51,14 @@ interface Series {
 }
 
 /** Each series has its own function, which serves as its key. `event` is null if only a knob was turned. */
-type Recorder = (series: Series, event: TraceEvent | null, run: RunView) => Series
+type Recorder = (series: Series, event: TraceEvent | null, run: RunView, page: PanelPageContext) => Series
 type SeriesByRecorder = ReadonlyMap<Recorder, Series>
+
+interface TimelineState {
+  readonly whole: SeriesByRecorder
+  /** What the learner's machine has seen through the fog since it was handed over, or since its latest crash. */
+  readonly seen: SeriesByRecorder
+}
 
 interface Row {
   readonly node: NodeId | undefined
@@ -62,9 +69,12 @@ interface Row {
   /** Undefined if the bars do not state their length. */
   readonly formatLength: ((us: number) => string) | undefined
   readonly bar: Recorder
+  /** Whether a machine in fog can see anything of the row. */
+  readonly isInSight: (run: RunView, page: PanelPageContext) => boolean
   readonly marks: readonly { readonly sign: PointMark['sign']; readonly recorder: Recorder }[]
 }
 
+const NOTHING_YET: TimelineState = { whole: new Map(), seen: new Map() }
 const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, matchCount: 0 }
 /** A series needs a limit because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
@@ -100,13 +110,16 @@ const thinnedOut = (series: Series): Series => {
 }
 
 /** Only the lab file's colours apply, because the page that will show the label is not known yet. */
-const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedLabel | undefined =>
-  labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
+const pageAtRecordingTime = ({ lab }: RunView, viewpoint?: Viewpoint): PanelPageContext => ({
+  setupEndUs: 0,
+  colourOf: name => lookup(lab.definition.colours ?? {}, name),
+  viewpoint,
+})
 
 const createBarRecorder =
   (labelOf: LiveLabel): Recorder =>
-  (series, event, run) => {
-    const [label, last] = [labelAtRecordingTime(labelOf, run), series.entries.at(-1)?.label]
+  (series, event, run, page) => {
+    const [label, last] = [labelOf(run, page), series.entries.at(-1)?.label]
     return label?.text === last?.text && label?.tint === last?.tint
       ? series
       : append(series, event?.atUs ?? run.nowUs, label)
@@ -131,8 +144,8 @@ const withNoteField = (
 }
 
 /** A what-if can repeat a request that its page makes once, and then each one counts. */
-const countMatches = (condition: Condition, run: RunView): number => {
-  if (!conditionHolds(condition, run)) return 0
+const countMatches = (condition: Condition, run: RunView, page: PanelPageContext): number => {
+  if (!isSeenToHold(condition, page, run)) return 0
   if (!run.lab.departures) return 1
   if (condition.type === 'see') return matchingFindings(condition, run).length
   return condition.type === 'operation' ? run.countOperations(condition) : 1
@@ -153,13 +166,14 @@ const createMarkRecorder = (
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
-  return (series, event, run) => {
+  return (series, event, run, page) => {
     if ((event === null && !isEdgeTriggered) || (condition && isMisleading(condition, run.lab.departures)))
       return series
     const { atUs, effects } = event ?? { atUs: run.nowUs, effects: [] }
-    const matchCount = condition === null ? Number(effects.some(matchesEffect)) : countMatches(condition, run)
-    const label = matchCount > series.matchCount ? labelAtRecordingTime(labelOf, run) : undefined
-    const mark = label && withNoteField(label, effects.find(matchesEffect), field, lab)
+    const effect = effects.find(one => matchesEffect(one) && 'node' in one && !isInFog(page, one.node))
+    const matchCount = condition === null ? Number(effect !== undefined) : countMatches(condition, run, page)
+    const label = matchCount > series.matchCount ? labelOf(run, page) : undefined
+    const mark = label && label !== FOG && withNoteField(label, effect, field, lab)
     const next = mark ? append(run.lab.departures ? thinnedOut(series) : series, atUs, mark) : series
     return isEdgeTriggered && matchCount !== series.matchCount ? { ...next, matchCount } : next
   }
@@ -198,6 +212,19 @@ const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: No
   }
 }
 
+/** A row without a bar is in fog if all its marks are. */
+const compileSight = (
+  row: RowDefinition,
+  lab: Lab,
+  path: DefinitionPath,
+  node: NodeId | undefined,
+): Row['isInSight'] => {
+  const probes = (row.bar === undefined ? (row.marks ?? []).map(({ when }) => ({ text: '', when })) : [row.bar]).map(
+    label => compileLiveLabel(label, lab, path, node),
+  )
+  return (run, page) => !(node && isInFog(page, node)) && probes.some(probe => probe(run, page) !== FOG)
+}
+
 const compileRows = (
   { label, bar, optional, thin, timed, marks = [], for: nodes, when }: RowDefinition,
   lab: Lab,
@@ -216,7 +243,22 @@ const compileRows = (
       sign: mark.sign ?? 'event',
       recorder: createMarkRecorder(mark, lab, [...path, 'marks', index], node),
     })),
+    isInSight: compileSight({ label, bar, marks }, lab, path, node),
   }))
+
+/** A row stands for the node that it is `for`, or else for the node whose name it bears. */
+const headingOf = (row: Row, run: RunView, page: PanelPageContext): TintedLabel => {
+  const label = row.label(run, page) ?? BLANK
+  const node = page.viewpoint && label.text !== '' ? (row.node ?? nodeNamed(run.lab, label.text)) : undefined
+  return isYou(page, node) ? nameOfPart(page, node, label) : label
+}
+
+const rowInFog = (row: Row, run: RunView, page: PanelPageContext): SpanRow => ({
+  label: { ...headingOf(row, run, page), tint: 'dim' },
+  isOptional: row.isOptional,
+  bars: [],
+  isInFog: true,
+})
 
 const spanRow = (
   row: Row,
@@ -226,7 +268,7 @@ const spanRow = (
   startUs: number,
   maxUs: number,
 ): SpanRow => ({
-  label: row.label(run, pageContext) ?? BLANK,
+  label: headingOf(row, run, pageContext),
   isOptional: row.isOptional,
   bars: (allSeries.get(row.bar) ?? EMPTY_SERIES).entries.flatMap(({ atUs, label }, index, entries) => {
     const endUs = entries[index + 1]?.atUs
@@ -288,17 +330,38 @@ const axisOf = (
   return { ...axis, toUs: Math.max(Math.min(axis.toUs, startUs + windowUs), ...labelEndsUs) + skippedUs, skips }
 }
 
-export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
-  definition,
-  lab,
-  path,
-) => {
+const recordersOf = ({ bar, marks }: Row): readonly Recorder[] => [bar, ...marks.map(({ recorder }) => recorder)]
+
+const stateAfter = (
+  before: TimelineState | undefined,
+  recorders: readonly Recorder[],
+  event: TraceEvent | null,
+  run: RunView,
+): TimelineState | undefined => {
+  const record = (past: SeriesByRecorder, page: PanelPageContext): SeriesByRecorder => {
+    let allSeries = past
+    for (const recorder of recorders) {
+      const series = past.get(recorder) ?? EMPTY_SERIES
+      const next = recorder(series, event, run, page)
+      if (next !== series) allSeries = new Map(allSeries).set(recorder, next)
+    }
+    return allSeries
+  }
+  const past = before ?? NOTHING_YET
+  const viewpoint = viewpointInFog(run)
+  const remembered = event && isYourCrash(event, run) ? NOTHING_YET.seen : past.seen
+  const whole = record(past.whole, pageAtRecordingTime(run))
+  const seen = viewpoint ? record(remembered, pageAtRecordingTime(run, viewpoint)) : past.seen
+  return whole === past.whole && seen === past.seen ? before : { whole, seen }
+}
+
+export const createTimelineDataSource: PanelDataSourceFactory<Definition, TimelineState> = (definition, lab, path) => {
   const countsHours = definition.axisUnit === 'h'
   const formatLength = countsHours ? formatAxisHours : (us: number): string => formatQuantity(us / 1000, 'ms')
   const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index], formatLength))
   const verticalLines = (definition.rules ?? []).map((line, index) => {
     const mark = createMarkRecorder(line, lab, [...path, 'rules', index])
-    const recorder: Recorder = (series, event, run) => (series.entries.length > 0 ? series : mark(series, event, run))
+    const recorder: Recorder = (series, ...moment) => (series.entries.length > 0 ? series : mark(series, ...moment))
     return { ...line, recorder }
   })
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
@@ -306,27 +369,23 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
   const presentRows = (run: RunView): readonly Row[] =>
     rows.filter(({ node }) => node === undefined || node in run.world.nodes)
   const observe = (
-    before: SeriesByRecorder | undefined,
+    before: TimelineState | undefined,
     event: TraceEvent | null,
     run: RunView,
-  ): SeriesByRecorder | undefined => {
-    let allSeries = before
-    const record = (recorder: Recorder): void => {
-      const series = before?.get(recorder) ?? EMPTY_SERIES
-      const next = recorder(series, event, run)
-      if (next !== series) allSeries = new Map(allSeries).set(recorder, next)
-    }
-    for (const { bar, marks } of presentRows(run)) {
-      record(bar)
-      for (const { recorder } of marks) record(recorder)
-    }
-    for (const { recorder } of verticalLines) record(recorder)
-    return allSeries
-  }
+  ): TimelineState | undefined =>
+    stateAfter(
+      before,
+      [...presentRows(run).flatMap(recordersOf), ...verticalLines.map(({ recorder }) => recorder)],
+      event,
+      run,
+    )
   return {
     observe,
     observeKnob: (before, run) => observe(before, null, run),
-    picture: (run, pageContext, allSeries = new Map()) => {
+    supportsFog: () => true,
+    picture: (run, pageContext, { whole, seen } = NOTHING_YET) => {
+      const hasFog = fogOf(pageContext) !== null
+      const allSeries = hasFog ? seen : whole
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
       const axis = { ...axisOf(definition, rows, allSeries, startUs, run), countsHours }
@@ -339,7 +398,11 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
             axis,
             rows: presentRows(run)
               .filter(row => row.visibility(run, pageContext) !== undefined)
-              .map(row => spanRow(row, allSeries, run, pageContext, startUs, axis.toUs)),
+              .map(row =>
+                hasFog && !row.isInSight(run, pageContext)
+                  ? rowInFog(row, run, pageContext)
+                  : spanRow(row, allSeries, run, pageContext, startUs, axis.toUs),
+              ),
             verticalLines: verticalLines
               .filter(
                 ({ text, atMs }) =>

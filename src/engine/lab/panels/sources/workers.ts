@@ -6,6 +6,7 @@ import { nodeNameOf, valueWithNodeLabels } from '../../naming/node-labels.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { isYou } from '../fog.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { PoolShape, PoolWorkerRow } from '../shapes/pool.ts'
@@ -98,6 +99,7 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       const summary = pastPeak && `up to ${pastPeak.count} waited for ${valueWithNodeLabels(run.lab, pastPeak.target)}`
       return {
         title,
+        isYours: isYou(pageContext, node),
         aside: aside(run, pageContext)?.text ?? summary ?? `workers busy: ${busy} of ${workerPool.workers.length}`,
         shapes: [poolShape(workerPool, node, run, pageContext, pastPeak), ...notes(run, pageContext)],
       }

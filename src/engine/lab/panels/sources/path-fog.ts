@@ -1,0 +1,66 @@
+// The messages of a `path` panel as the learner's machine sees them: each when it leaves, or when it arrives.
+
+import { lookup } from '../../../kernel/lookup.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { RunView } from '../../run/run-view.ts'
+import { isInFog, isYourCrash, viewpointInFog } from '../fog.ts'
+import { FOG, type TintedLabel } from '../label.ts'
+import { originalOf, sentMessageOf } from '../message-content.ts'
+import {
+  linkOf,
+  type Message,
+  type MessageBox,
+  type MessageRows,
+  messageOf,
+  NO_PAGE,
+  positionOf,
+  withChange,
+  withSent,
+} from './path-messages.ts'
+
+/** The picture has to leave room for the rows and the choices. */
+export const MAX_ROWS_IN_FOG = 4
+const MAX_IN_FOG = 50
+
+export interface SeenMessages {
+  readonly rows: MessageRows
+  /** The latest that were sent in the fog. A message's text can be read only as it leaves. */
+  readonly inFog: readonly Message[]
+}
+
+export const NOTHING_SEEN: SeenMessages = { rows: [], inFog: [] }
+
+export const observeSeenMessages = (
+  before: SeenMessages,
+  event: TraceEvent,
+  run: RunView,
+  boxes: readonly MessageBox[],
+): SeenMessages => {
+  const page = { ...NO_PAGE, viewpoint: viewpointInFog(run) }
+  if (page.viewpoint === undefined) return before
+  const { cause, effects } = event
+  let { rows, inFog } = isYourCrash(event, run) ? { ...before, rows: [] } : before
+  if (cause.type === 'deliver' && !isInFog(page, cause.node)) {
+    const emerged = inFog.find(({ id }) => id === originalOf(cause.message).id)
+    rows = emerged
+      ? withSent(rows, { ...emerged, fate: 'arrived' }, false)
+      : withChange(rows, cause.message, { fate: 'arrived' })
+  }
+  let marked: { readonly position: number; readonly mark: TintedLabel } | undefined
+  for (const effect of effects) {
+    if (effect.type === 'note' && !isInFog(page, effect.node)) {
+      const position = positionOf(effect.node, boxes)
+      const mark = lookup(boxes[position]?.marks ?? {}, effect.text)?.(run, page)
+      if (mark !== undefined && mark !== FOG) marked = { position, mark }
+    }
+    const record = sentMessageOf(effect, event)
+    const link = record && linkOf(record, boxes)
+    if (!record || !link) continue
+    const message = messageOf(record, link, event, run)
+    if (isInFog(page, record.from)) inFog = [...inFog, message].slice(-MAX_IN_FOG)
+    else rows = withSent(rows, { ...message, mark: marked?.mark, fate: 'unknown' }, false)
+    marked = undefined
+  }
+  if (marked) rows = [...rows, [{ from: marked.position, to: marked.position, text: '', mark: marked.mark }]]
+  return { rows: rows.slice(-MAX_ROWS_IN_FOG), inFog }
+}
