@@ -213,6 +213,7 @@ goals:
       text: Until a heartbeat comes, dead and slow sound the same.
       truth: always
     you: m1
+    fog: true
     dilemma: true
     knows: { last heartbeat: "{seconds} s ago" }
     choices: { suspect: wake the pharmacist, wait: wait another second }

@@ -35,6 +35,7 @@ panels:
     dense: true
     rows:
       - label: { text: Alice reads, tint: cyan }
+        for: alice
         marks:
           - { when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }
           - { when: lost request like read from alice, text: lost, sign: bad }

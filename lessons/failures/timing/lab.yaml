@@ -65,6 +65,7 @@ panels:
           - { when: store notes "applied" and sent acknowledge like "stored" to n2, text: "writes {store.visitors}" }
           - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
       - label: db saw
+        for: store
         when: not knob fence=off
         bar: { text: "token {store.fence}", when: measure fact fence of store >= 1, tint: blue }
       - label: ""
@@ -90,11 +91,11 @@ panels:
     title: your view
     boxes:
       - { name: North, lines: [] }
-      - { name: you, lines: [["count {store.visitors}", count 0]] }
+      - { name: database, node: store, lines: [["count {store.visitors}", count 0]] }
       - { name: South, lines: [] }
     arrows:
-      - - { from: North, to: you, label: { text: "{store.request}", when: store shows sender=n1 } }
-        - { from: South, to: you, label: { text: "{store.request}", when: store shows sender=n2 } }
+      - - { from: North, to: database, label: { text: "{store.request}", when: store shows sender=n1 } }
+        - { from: South, to: database, label: { text: "{store.request}", when: store shows sender=n2 } }
 cards:
   door: ["token {token}"]
   locks: ["{holder}"]

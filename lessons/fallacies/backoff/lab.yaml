@@ -92,6 +92,7 @@ goals:
         "1": not ever (alice shows step="retry-after 1000" or alice shows step="retry-after 2000" or alice shows step="retry-after 4000")
         "3": ever (alice shows step="retry-after 1000" or alice shows step="retry-after 2000" or alice shows step="retry-after 4000")
     you: alice
+    fog: true
     knobs: { who: alice }
     start: crash(api)@0 read(alice news)@0
     knows:

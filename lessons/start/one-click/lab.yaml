@@ -42,7 +42,7 @@ panels:
     kind: path
     title: a ticket for $30
     boxes:
-      - { name: shop, lines: [you] }
+      - { name: shop, lines: [""] }
       - { name: network, lines: [{ text: "lost?", tint: lit }] }
       - { name: bank, lines: [{ text: "charged?", tint: lit }] }
     arrows: [[{ from: shop, to: network, label: "$30, key 1" }]]

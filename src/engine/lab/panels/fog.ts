@@ -41,9 +41,15 @@ export const withFarEnds = (page: PanelPageContext, ends: readonly NodeId[]): Pa
   return { ...page, viewpoint: { ...viewpoint, machine } }
 }
 
-/** For recording what the operated machine sees, while the page is not known yet. Undefined if there is no fog. */
-export const viewpointInFog = ({ operator }: RunView): Viewpoint | undefined =>
-  operator?.machine.fog ? { machine: operator.machine, isOpen: true } : undefined
+/**
+ * For recording what the machine sees, while the page is not known yet and even before the learner takes it over.
+ * Undefined if the run has no fog.
+ */
+export const viewpointInFog = ({ lab, commandLog }: RunView): Viewpoint | undefined => {
+  const handOver = commandLog.find(({ command }) => command.do.verb === 'operate')?.command.do
+  const machine = handOver?.verb === 'operate' ? lab.machines.get(handOver.goal) : undefined
+  return machine?.fog ? { machine, isOpen: true } : undefined
+}
 
 /** Whether the event wipes the memory of the machine that the learner operates. */
 export const isYourCrash = ({ effects }: TraceEvent, { operator }: RunView): boolean =>

@@ -53,8 +53,8 @@ interface CompiledAlternative {
   readonly standsAlone: boolean
   /** True if the alternatives after it may be meant for other settings, and so cannot stand in for it. */
   readonly choosesScene: boolean
-  /** True if it is only a node's name. */
-  readonly isName: boolean
+  /** True if it may follow one that is hidden in fog, because it reads the run itself or is only a node's name. */
+  readonly standsInFog: boolean
   /** In fog, it is `hidden` if the machine cannot tell whether it applies, and `unjudged` if only a referee can. */
   label(run: RunView, pageContext: PanelPageContext): TintedLabel | 'doubtful' | 'hidden' | 'unjudged' | undefined
 }
@@ -262,7 +262,7 @@ const compileAlternative = (
   }
   return {
     label,
-    isName: text !== '' && claimsNothing,
+    standsInFog: parts.length > 1 || conditions.some(readsRun) || (text !== '' && claimsNothing),
     standsAlone: anyRun || parts.length > 1 || conditions.some(readsRun),
     choosesScene: conditions.some(mentionsKnob),
   }
@@ -283,8 +283,10 @@ export const compileLabel = (
   return (run, pageContext) => {
     const skipped: ('doubtful' | 'hidden' | 'unjudged')[] = []
     for (const alternative of alternatives) {
-      const isUnfounded = skipped.includes('doubtful') || (skipped.includes('hidden') && !alternative.isName)
-      const label = isUnfounded && !alternative.standsAlone ? undefined : alternative.label(run, pageContext)
+      const isUnfounded =
+        (skipped.includes('doubtful') && !alternative.standsAlone) ||
+        (skipped.includes('hidden') && !alternative.standsInFog)
+      const label = isUnfounded ? undefined : alternative.label(run, pageContext)
       if (label === 'doubtful' && alternative.choosesScene) return undefined
       // A text that says "right" or "wrong" after the referee has been asked passes on that judgement.
       const isJudgement = (tint: TintedLabel['tint']) =>

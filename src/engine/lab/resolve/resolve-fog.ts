@@ -7,28 +7,31 @@ import type { Fog, MachineCase } from '../definition/tasks.ts'
 
 const FACTS_OF_LINKS = ['cuts', 'delays']
 
-/** The settings that some cases have and others lack, or that a command changes. */
-const hiddenSettingsOf = (cases: readonly MachineCase[], knobs: Lab['knobs']): Fog['hiddenSettings'] =>
-  knobs.flatMap(({ name, initial }) => {
-    const values = new Set(
-      cases.flatMap(({ run }) => [
-        run.settings[name] ?? initial,
-        ...run.commands.flatMap(({ do: command }) =>
-          command.verb === 'set' && command.knob === name ? command.value : [],
-        ),
-      ]),
+export type FogContext = Pick<Lab, 'nodes' | 'knobs' | 'keys'>
+
+/** The settings that some cases have and others lack, and those of a knob that a case turns while it runs. */
+const hiddenSettingsOf = (cases: readonly MachineCase[], { knobs, keys }: FogContext): Fog['hiddenSettings'] => {
+  const commands = cases.flatMap(({ run }) => run.commands).map(({ do: command }) => command)
+  const isPressed = (letter: string | null): boolean => commands.some(one => one.verb === 'key' && one.key === letter)
+  const ofKeys = keys.flatMap(key => (isPressed(key.letter) ? key.commands.map(({ do: command }) => command) : []))
+  return knobs.flatMap(({ name, key, initial, values }) => {
+    const isTurned = isPressed(key) || [...commands, ...ofKeys].some(one => one.verb === 'set' && one.knob === name)
+    const settings = new Set(
+      isTurned ? values.map(value => value.name) : cases.map(({ run }) => run.settings[name] ?? initial),
     )
-    return values.size > 1 ? [...values].map(value => ({ knob: name, value })) : []
+    return settings.size > 1 ? [...settings].map(value => ({ knob: name, value })) : []
   })
+}
 
 export const resolveFog = (
   { fog = false }: GoalDefinition,
   you: NodeId,
   cases: readonly MachineCase[],
-  { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
+  context: FogContext,
   path: DefinitionPath,
 ): Fog | null => {
   if (fog === false) return null
+  const { nodes } = context
   const told = fog === true ? [] : fog.except
   const known = [...FACTS_OF_LINKS, ...nodes.map(({ id }) => id)]
   const stranger = told.findIndex(name => !known.includes(name))
@@ -43,6 +46,6 @@ export const resolveFog = (
     clients: nodes.filter(({ homeServer }) => homeServer === you).map(({ id }) => id),
     showsCuts: told.includes('cuts'),
     showsDelays: told.includes('delays'),
-    hiddenSettings: hiddenSettingsOf(cases, knobs),
+    hiddenSettings: hiddenSettingsOf(cases, context),
   }
 }

@@ -217,7 +217,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
   const script = withLabErrorPath(['script'], () => parseScript(withDefaults.script ?? '', names))
   const workloads = resolveWorkloads(definition, names)
   const tasks = resolvePredictionsGoalsAndClaims(definition, runContext)
-  const goals = withOperatedMachines(tasks.goals, definition, { ...runContext, nodes, knobs })
+  const goals = withOperatedMachines(tasks.goals, definition, { ...runContext, nodes, knobs, keys })
   const puzzle =
     withDefaults.puzzle === undefined ? null : resolvePuzzle(withDefaults.puzzle, runContext, withDefaults.openAtMs)
   const parts = {

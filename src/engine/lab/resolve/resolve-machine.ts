@@ -22,9 +22,9 @@ import type {
 } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { formatScript, parseScript } from '../language/script-text.ts'
-import { resolveFog } from './resolve-fog.ts'
+import { type FogContext, resolveFog } from './resolve-fog.ts'
 
-type Context = RunDefinitionContext & Pick<Lab, 'openAtMs' | 'nodes' | 'knobs'>
+type Context = RunDefinitionContext & FogContext & Pick<Lab, 'openAtMs'>
 
 const FIELDS_OF_MACHINE = [
   'knows',

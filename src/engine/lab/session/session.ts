@@ -92,8 +92,8 @@ export class LabSession extends RunView {
     const hasFog = fogOf(pageContext) !== null
     if (hasFog && !source?.supportsFog?.(pageContext.viewpoint!.machine.node)) return undefined
     const picture = source?.picture(this, pageContext, this.panelStates.get(panel), lastTryState)
-    // The aside is the narrator's.
-    if (picture && hasFog) return { ...picture, aside: undefined }
+    // The aside is the narrator's, except in a view that was written for the machine.
+    if (picture && hasFog && panel !== pageContext.viewpoint!.machine.picture) return { ...picture, aside: undefined }
     return picture && isOutdatedTitle(picture.title, this.lab.departures)
       ? { ...picture, title: 'the changed run' }
       : picture

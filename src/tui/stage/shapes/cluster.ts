@@ -10,7 +10,7 @@ import type { CellBox } from '../map/free-space.ts'
 import type { Panel } from '../panel.ts'
 import { shortenName } from '../shorten-name.ts'
 import { barText } from './gauge-bar.ts'
-import { drawCentred, drawOnEdge, textSpanOfLabel } from './label.ts'
+import { drawCentred, drawOnEdge, textSpanOfLabel, widenFog } from './label.ts'
 
 const MAX_BOX_WIDTH = 18
 /** With less room for each machine, the boxes touch. */
@@ -46,7 +46,14 @@ const drawContent = (
   theme: Theme,
 ): void => {
   if (!('share' in content)) {
-    drawCentred(canvas, span.x, y, span.width, joined(content.map(label => fitStruck(label, span.width, theme))), theme)
+    drawCentred(
+      canvas,
+      span.x,
+      y,
+      span.width,
+      joined(content.map(label => widenFog(fitStruck(label, span.width, theme), span.width / content.length))),
+      theme,
+    )
     return
   }
   const width = Math.max(0, span.width)

@@ -7,9 +7,10 @@ import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
-  /** The Raft role or, for a node that is not running, its status, such as `down`. */
   readonly name: string
-  readonly isYou: boolean
+  /** Whether the learner operates it. */
+  readonly isYou?: boolean
+  /** The Raft role or, for a node that is not running, its status, such as `down`. */
   readonly role: string
   /** False for a node that is down, and for a leader, even a paused one. */
   readonly hasElectionTimer?: boolean

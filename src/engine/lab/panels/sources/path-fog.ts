@@ -36,8 +36,8 @@ export const observeSeenMessages = (
   run: RunView,
   boxes: readonly MessageBox[],
 ): SeenMessages => {
+  if (!run.operator?.machine.fog) return before
   const page = { ...NO_PAGE, viewpoint: viewpointInFog(run) }
-  if (page.viewpoint === undefined) return before
   const { cause, effects } = event
   let { rows, inFog } = isYourCrash(event, run) ? { ...before, rows: [] } : before
   if (cause.type === 'deliver' && !isInFog(page, cause.node)) {

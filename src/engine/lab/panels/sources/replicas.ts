@@ -158,7 +158,7 @@ const wiresOf = (
   hasRoundTrips: boolean,
 ): readonly ReplicaWire[] => {
   const fog = fogOf(page)
-  const words = hasRoundTrips || page.viewpoint ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
+  const words = hasRoundTrips || page.viewpoint?.machine.fog ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
   const walls = wallsOf(run, page, nodes)
   const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {
     const { info } = message
@@ -331,14 +331,14 @@ const compileBox = (
     const name = lookup(run.lab.displayNames, node) ?? node
     const above = labels.map(label => label(run, pageContext) ?? BLANK)
     if (isInFog(pageContext, node) && !isAbsent(run, node)) {
-      const rowCount = 1 + (further?.length ?? Number(overwritten !== undefined)) + Number(roles ?? false)
-      const dimmed = above.map((label): TintedLabel => (label === FOG ? label : { ...label, tint: 'dim' }))
+      const lines = [value, ...(further ?? [])].map(line => line(run, pageContext) ?? FOG)
+      const all = [...lines, ...(overwritten !== undefined && !further ? [FOG] : []), ...(roles ? [FOG] : [])]
       return {
         status: 'running',
         leads: false,
         name: { text: name, tint: 'dim' },
-        above: dimmed,
-        lines: [...Array<TintedLabel>(rowCount - 1).fill(FOG), news(run, pageContext) ?? FOG],
+        above: above.map(label => (label === FOG ? label : { ...label, tint: 'dim' })),
+        lines: all.with(-1, news(run, pageContext) ?? all.at(-1)!),
       }
     }
     if (isAbsent(run, node))

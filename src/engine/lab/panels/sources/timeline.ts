@@ -56,7 +56,7 @@ type SeriesByRecorder = ReadonlyMap<Recorder, Series>
 
 interface TimelineState {
   readonly whole: SeriesByRecorder
-  /** What the learner's machine has seen through the fog since it was handed over, or since its latest crash. */
+  /** What the learner's machine has seen through the fog, since its latest crash. */
   readonly seen: SeriesByRecorder
 }
 
