@@ -72,6 +72,15 @@ describe('lesson check on an operated machine', () => {
     expect(text).toContain('the panel leak differs between cases that look the same to the machine')
   })
 
+  it.each([
+    ['', 'the page shows no panel to draw in fog; add one to its "show:", or remove "fog"'],
+    ['show: panel=leak\n', 'the gauges panel leak cannot be drawn in fog around w1; name a view of your own'],
+  ])('names the line of fog that has nothing to cover, with %j', async (settings, message) => {
+    const lab = WORKER_LAB.replace('goals:', LEAKING_PANEL).replace('you: w1', 'fog: true\n    you: w1')
+    const line = lab.split('\n').indexOf('    fog: true') + 1
+    expect((await check(lab, settings)).text).toMatch(new RegExp(`lab\\.yaml:${line}:\\d+: .*${message}`))
+  })
+
   it('refuses a page that starts a run of its own', async () => {
     expect((await check(WORKER_LAB, 'start: read(bob inbox)@0\n')).text).toContain('remove "start:"')
   })

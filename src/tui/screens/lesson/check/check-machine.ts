@@ -12,6 +12,7 @@ import { showsWholeStage } from '../page-stage.ts'
 import { routineOfPage } from '../tasks/kinds.ts'
 import { numberedControls } from '../tasks/routine-lines.ts'
 import type { RoutineState } from '../tasks/routine-state.ts'
+import { findFogProblem } from './check-fog.ts'
 
 interface Problem {
   readonly problem: string
@@ -44,6 +45,8 @@ export const findMachineProblems = (page: LessonState): readonly Problem[] => {
   if (stray) return [{ problem: `the goal ${task.goal.id} sets up and stops its own runs; remove ${stray}` }]
   const state = { ...page, task }
   const path = ['goals', lab.goals.indexOf(task.goal)]
+  const fogProblem = findFogProblem(task.goal.machine, lab, currentPageOf(page))
+  if (fogProblem) return [{ problem: fogProblem, labPath: [...path, 'fog'] }]
   const deciding = trialsOfSolution(lab, task.goal).flatMap(decisionsOf)
   const tooLong = deciding
     .flatMap(trial => numberedControls(stateAt(state, trial)))
