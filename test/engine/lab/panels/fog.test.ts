@@ -74,8 +74,8 @@ goals:
     choices: [give-up, retry]
     start: add(alice charged 30)@0
     cases:
-      - { say: the request is lost, do: drop(request to bank)@15 }
-      - { say: the answer is lost, do: drop(reply from bank)@25 }
+      - { say: the request is lost, do: 'drop(request to bank)@when(sent request to bank)' }
+      - { say: the answer is lost, do: 'drop(reply from bank)@when(sent reply from bank)' }
 `)
 
 const WORKER = {
@@ -113,11 +113,36 @@ describe('replicas in fog', () => {
   it('shows the machine and its own client, and lifts in place', () => {
     const cutOff = operate(FERRY, { caseIndex: 1 })
     expect(cutOff.draw('ferry')).toBe(operate(FERRY).draw('ferry'))
-    expect(`${cutOff.draw('ferry')}\n\n${cutOff.draw('ferry', false)}`).toMatchInlineSnapshot()
+    expect(`${cutOff.draw('ferry')}\n\n${cutOff.draw('ferry', false)}`).toMatchInlineSnapshot(`
+      "the ferry ---------------------------------
+            Alice                      Bob
+        ??????????????                waits
+      + n1 ------------+        + YOU n2 ========+
+      |????????????????|        |       9        |
+      |????????????????|        |                |
+      +---+------------+        +============+===+
+          +-????????????????????????????????-+
+
+      the ferry --------------------- the narrator
+            Alice           |          Bob
+            sets 8          |         waits
+      + * n1 ----------+    |   + YOU n2 ========+
+      |       8        |    |   |       9        |
+      |      ~9~       |    |   |                |
+      +---+------------+    |   +============+===+
+          +------------- 8 x|----------------+
+      A caption."
+    `)
   })
 
   it('says "unknown to you" to a screen reader', () => {
-    expect(operate(FERRY).read('ferry')).toMatchInlineSnapshot()
+    expect(operate(FERRY).read('ferry')).toMatchInlineSnapshot(`
+      "the ferry
+      n1: unknown to you.
+      At n1: Alice, unknown to you.
+      YOU n2: 9.
+      At YOU n2: Bob, waits."
+    `)
   })
 
   it.each([
@@ -181,7 +206,7 @@ describe('a live label in fog', () => {
 
 describe('a lost request and a lost answer', () => {
   it.each(Object.keys(SHOP.panels))('look the same in %s until the fog lifts', name => {
-    for (const atMs of [20, 30, 1100]) {
+    for (const atMs of [5, 15, 1100]) {
       const [request, answer] = [0, 1].map(caseIndex => operate(SHOP, { caseIndex, atMs }))
       expect(request.draw(name)).toBe(answer.draw(name))
     }
