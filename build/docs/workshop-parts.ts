@@ -20,6 +20,7 @@ const MINUTES_BY_ACTIVITY: { readonly [activity: string]: string } = {
   'an exercise': `its own estimate, ${minutes.briefing} to watch the starter fail, and ${minutes.debrief} to compare solutions`,
   'a case in place of a lesson': `${minutes.case}`,
   'an extra incident': `${minutes.incident}`,
+  "the discussion of people's own systems": `${minutes.ownSystem}`,
   'the quiz': `${minutes.closingQuestion} for each question, and ${minutes.walkthrough} to go through the hardest`,
   'breaks, unless you give `--no-break`': `${minutes.break} in a workshop of ${MIN_MINUTES_FOR_BREAK} or more; from ${MIN_MINUTES_FOR_LONG_BREAKS} on, ${minutes.longBreak} for every full ${MINUTES_PER_BREAK}`,
 }

@@ -405,3 +405,40 @@ it('has the answers to questions and predictions that the course has dropped, as
   )
   expect(text).toContain('The network is reliable, as it was then')
 })
+
+const lossesAt = (lesson, page, ...tries) => {
+  const trial = new Trial(bundledCourse).openPage(lesson, page)
+  for (const key of tries.join(' ').split(' ')) trial.press(key).play()
+  return trial.events
+}
+
+it('names a page at which first tries failed, with the choice that lost and its reason', async () => {
+  const atGateway = keys => lossesAt('fallacies/reliable', 'be-the-gateway', keys)
+  const { lessons, text } = await reportOn({
+    a: atGateway('2 ! 1 2'),
+    b: atGateway('2 ! 1 1 ! 1 2'),
+    c: atGateway('1 2'),
+  })
+  const page = lessons[0].pages.find(({ id }) => id === 'be-the-gateway')
+  expect(page.failedFirstTry).toEqual(only('a', 'b'))
+  expect(page.wrongChoices.map(({ chosenBy }) => chosenBy)).toEqual([only('a', 'b'), only('b')])
+  expect(text).toMatch(
+    /What to repeat -+ 1\. The network is reliable, page \d: You are the gateway Failed at the first try: 2/,
+  )
+  expect(text).toContain(`made by 2 (a, b): "pass the failure up to Alice" ${page.wrongChoices[0].why}`)
+})
+
+it('words a setting that lost, and quotes nothing that only a journal says', async () => {
+  const lesson = 'fallacies/latency'
+  const { task } = bundledCourse.lesson(lesson).pages.find(({ id }) => id === 'how-big-a-batch')
+  const played = lossesAt(lesson, 'how-big-a-batch', 'right right right right')
+  const forged = [{ choices: ['HELLO'] }, { choices: [], settings: { HELLO: 'HELLO' } }].map(failed => ({
+    kind: 'try-failed',
+    lesson,
+    goal: task.goals[0],
+    ...failed,
+  }))
+  const { text, lessons } = await reportOn({ a: played, b: played, c: forged })
+  expect(text).toMatch(/made by 2 \(a, b\): set "batch size" to [\d,]+, "calls" to "in turn" \w/)
+  expect(JSON.stringify(lessons) + text).not.toContain('HELLO')
+})

@@ -27,7 +27,7 @@ test('the notes say what to cut in each activity, from what delay, and name only
   const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (If .*?Failing that.*?min\))/g)].map(
     ([, advice]) => advice,
   )
-  const spare = Number(/has (\d+) minutes to spare.*closing at 1:05/.exec(text)[1])
+  const spare = Number(/the discussion goes\. Together, that covers (\d+) minutes.*closing at 1:05/.exec(text)[1])
   expect(first).toContain(`If over ${spare} min behind, do not go through 1.1 and 1.4 on the projector (saves 4 min)`)
   expect(first).toMatch(/second vote of 1\.2 without a discussion \(saves 2 min\).*go to @ 2\.1/)
   expect(quick).toMatch(/use the tips on 2\.2 and 2\.3.*go to @ e1/)
@@ -44,8 +44,18 @@ test('a workshop on the fallacies begins by listing them, recalls them all, and 
   for (const text of [closing, takeaways]) expect(text.match(/Fallacy \d: /g)).toHaveLength(8)
   expect(notes.match(/^ {2}@ q\d.*?^ {2}(\d RIGHT|Answer)/gms)).toHaveLength(8)
   expect(handout).toContain('The quiz (@ q)')
-  expect(handout).toContain('Agree on an answer to each of its 8 questions')
+  expect(handout).toContain('Agree on an answer to each of its first 5 questions')
+  expect(handout).toContain('At home, finish the quiz.')
   expect(handout).not.toContain('idempotency key')
+})
+
+test('the notes and the handout speak only of what the room does', async () => {
+  const text = (await netsplit(['teach', 'fallacies', '--minutes', '90', '--full'])).out.replace(/\s+/g, ' ')
+  expect(text).toMatch(/ 4 min Discussion 1:15 10 min q The quiz \(5 of its 8 questions\) 1:25 5 min Closing/)
+  expect(text).not.toContain('With the goal solved on the projector')
+  expect(text).toContain('n (send a file of 1 MB), 300 ms later n again')
+  expect(text).toContain('esc leave an experiment')
+  expect(text.match(/In a trio/g)).toHaveLength(2)
 })
 
 test('the notes and the handout explain only the paces that the plan has', async () => {

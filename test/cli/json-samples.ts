@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { EVENT_VERSIONS } from '../../src/course/migrations/releases.ts'
 import { environmentIn } from '../support/environment.ts'
 import { netsplit } from './session.ts'
 
@@ -52,6 +53,7 @@ export const JSON_SAMPLES: { readonly [heading: string]: readonly string[] } = {
   'class report': [
     `class report ${EXPORTS} --names`,
     'class report test/released/fb10aa24/exercises.jsonl --about cap',
+    'class report HOME/failed-try.jsonl',
   ],
   'class grade': ['class grade HOME/handed-in --runs 1'],
 }
@@ -60,6 +62,15 @@ const additions = (type: string): string =>
   Array.from({ length: 40 }, (_, at) => `${at} ${type} :add ${2 ** (at % 30) + at}\n`).join('')
 
 const FILES = {
+  'failed-try.jsonl': JSON.stringify({
+    ...EVENT_VERSIONS,
+    id: 'a',
+    at: new Date(0),
+    kind: 'try-failed',
+    lesson: 'fallacies/bandwidth',
+    goal: 'right-window',
+    choices: ['send', 'wait'],
+  }),
   'handed-in/nameless.ts': '',
   // Which of forty numbers had been added when their sum was read?
   'hard.txt': `${additions(':invoke')}99 :invoke :read nil\n99 :ok :read 123456789\n${additions(':ok')}`,

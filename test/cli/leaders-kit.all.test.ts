@@ -17,7 +17,7 @@ test.each([...tracks, ...routes].map(({ id }) => id))(
   'the notes for 90 minutes on %s fit into 400 lines, with room for the what-ifs that lessons may gain',
   async name => {
     const notes = await teach(name, 'notes')
-    const WHAT_IF = /^ {2}Then .*\n( {12}.*\n)*/gm
+    const WHAT_IF = /^ {2}(Then|If early) .*\n( {12}.*\n)*/gm
     const [maxWhatIfs, linesPerWhatIf] = [9, 6]
     expect(notes).toContain('1:25  Closing')
     expect(notes).not.toContain('""')
@@ -58,7 +58,7 @@ test('the notes have the questions of the quiz, their working, and what the auth
   expect(notes).toMatch(/@ q4 [^@]+RIGHT Trust both until the bank shows the new\. Why: Each side/)
   expect(notes).toMatch(/@ q8 [^@]+18 calls\. Why: [^@]+3 × 3 × 2/)
   expect((await teach('fallacies:1cq.3cq', 'notes')).replace(/\s+/g, ' ')).toMatch(
-    /Page 1\.3.*\$30 instead of \$810.*Page 2\.1/,
+    /Page 1\.3.*Switch the key off.*\$810.*Page 2\.1/,
   )
   expect(notes).toMatch(/Page 6\.2: You change alone.*Page 6\.3.*That is expand and contract.*Page 7\.1/)
 })

@@ -74,7 +74,7 @@ export const teachCommand = defineCommand({
     const { readGroupProgress } = await import('../workshop/group.ts')
     const { defaultMinutesOf, planWorkshop } = await import('../../course/workshop/plan.ts')
     const { workshopMaterialsOf } = await import('./teach/materials.ts')
-    const { ideasIn } = await import('../../course/ideas/design-review.ts')
+    const { questionForDiscussion, questionsAskedBy } = await import('../../course/workshop/discussion.ts')
     const chosen = resolveChosenCourse(track, fullCourse)
     await warnOfLostText(track, context)
     const omitsBreaks = args['no-break'] === true
@@ -101,7 +101,8 @@ export const teachCommand = defineCommand({
       misconceptions: course.index.misconceptions,
       fallacies: course.index.standInCases ?? [],
       quizQuestions: closingQuestionsInOrder(plan.selection ? narrowCourseToSelection(course, plan.selection) : course),
-      ideasIn: id => ideasIn(course.lesson(id), fullCourse.index),
+      questionsOn: ids => questionsAskedBy(ids, course, fullCourse.index),
+      questionForDiscussion: questionForDiscussion(course.index),
       requiresExercise,
       isRoute,
       story: course.index.story,

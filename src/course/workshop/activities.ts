@@ -41,8 +41,13 @@ export type WorkshopActivity =
       readonly recap: string
       readonly minutes: number
     }
-  /** Its questions are those of the story, or the `closingQuestions` of the named plan. */
-  | { readonly kind: 'quiz'; readonly minutes: number }
+  /**
+   * Its questions are those of the story, or the `closingQuestions` of the named plan. The room has time for the first
+   * `questionCount`, and the others are homework.
+   */
+  | { readonly kind: 'quiz'; readonly questionCount: number; readonly minutes: number }
+  /** The pairs apply the lessons to their own system. */
+  | { readonly kind: 'discussion'; readonly minutes: number }
   | { readonly kind: 'break'; readonly minutes: number }
 
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
@@ -69,7 +74,7 @@ const exerciseActivitiesOfLesson = (
 
 export const quizActivityOf = (questionCount: number): WorkshopActivity => {
   const { closingQuestion, walkthrough } = WORKSHOP_PLANNING_MINUTES
-  return { kind: 'quiz', minutes: Math.ceil(closingQuestion * questionCount) + walkthrough }
+  return { kind: 'quiz', questionCount, minutes: Math.ceil(closingQuestion * questionCount) + walkthrough }
 }
 
 /** Everything that a workshop could do if time were unlimited. Times measured in `pastWorkshop` replace estimates. */

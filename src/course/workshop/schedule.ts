@@ -1,4 +1,4 @@
-import { type LessonOrPuzzleActivity, totalMinutes, type WorkshopActivity } from './activities.ts'
+import { type LessonOrPuzzleActivity, quizActivityOf, totalMinutes, type WorkshopActivity } from './activities.ts'
 import type { ChosenCourse } from './chosen-course.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
@@ -127,9 +127,14 @@ export const minutesForActivities = (minutes: number, choice: BreakChoice): numb
 /** A tenth of a workshop stays unplanned, for questions and for whatever takes longer. */
 export const reserveMinutesOf = (minutes: number): number => Math.ceil(minutes / 10)
 
+/** The discussion is part of the reserve, because nothing builds on it. */
+export const freeMinutesOf = ({ schedule, spareMinutes }: WorkshopPlan): number =>
+  spareMinutes + totalMinutes(schedule.filter(({ kind }) => kind === 'discussion'))
+
 /** The quiz, if the plan keeps its reserve only because the quiz can become homework. */
-export const quizInReserveOf = ({ minutes, schedule, spareMinutes }: WorkshopPlan): WorkshopActivity | undefined => {
-  const missing = reserveMinutesOf(minutes) - spareMinutes
+export const quizInReserveOf = (plan: WorkshopPlan): WorkshopActivity | undefined => {
+  const { minutes, schedule } = plan
+  const missing = reserveMinutesOf(minutes) - freeMinutesOf(plan)
   return schedule.find(activity => activity.kind === 'quiz' && missing > 0 && missing <= activity.minutes)
 }
 
@@ -148,9 +153,33 @@ export const shortestWorkshopWithReserve = (neededMinutes: number, choice: Break
 
 /** The length at which a plan that is taken as written would leave nothing out. It includes no reserve. */
 export const minutesForAllOf = ({ minutes, schedule, leftOut, omitsBreaks }: WorkshopPlan): number => {
-  const wanted = schedule.filter(({ kind, isOptional }) => kind !== 'break' && kind !== 'case' && !isOptional)
+  const wanted = schedule.filter(
+    ({ kind, isOptional }) => !['break', 'case', 'discussion'].includes(kind) && !isOptional,
+  )
   const neededMinutes = totalMinutes([...wanted, ...leftOut])
   return shortestLength(length => minutesForActivities(length, { omitsBreaks }) >= neededMinutes, minutes)
+}
+
+/**
+ * Adds the discussion, before a closing quiz. If time is short, up to half of that quiz becomes homework, because people
+ * can answer questions alone but cannot discuss alone. Failing that, there is no discussion.
+ */
+const withDiscussion = (
+  activities: readonly WorkshopActivity[],
+  budgetMinutes: number,
+): readonly WorkshopActivity[] => {
+  if (!activities.some(activity => activity.kind === 'lesson' && !activity.isPartialLesson)) return activities
+  const discussion = { kind: 'discussion', minutes: WORKSHOP_PLANNING_MINUTES.ownSystem } as const
+  const last = activities.at(-1)
+  const forms =
+    last?.kind === 'quiz'
+      ? Array.from({ length: Math.floor(last.questionCount / 2) + 1 }, (_, cut) => [
+          ...activities.slice(0, -1),
+          discussion,
+          quizActivityOf(last.questionCount - cut),
+        ])
+      : [[...activities, discussion]]
+  return forms.find(form => totalMinutes(form) <= budgetMinutes) ?? activities
 }
 
 /** The quiz comes last, except in a story, which says where its quiz and its break belong. */
@@ -163,11 +192,10 @@ export const buildPlan = (
   const isLast = ({ kind }: WorkshopActivity): number => Number(kind === 'quiz' && story === undefined)
   const inOrder = [...taken, ...optionalActivities].sort((a, b) => isLast(a) - isLast(b))
   const breakAfter = story?.stops.flatMap(({ lesson, endsWithBreak }) => (endsWithBreak ? lesson : [])) ?? []
-  const schedule = withBreaks(
-    inOrder,
-    breaksFor(minutes, { omitsBreaks }),
-    usableMinutes(minutes, { omitsBreaks }),
-    breakAfter,
+  const budgetMinutes = minutes - WORKSHOP_PLANNING_MINUTES.welcome - WORKSHOP_PLANNING_MINUTES.closing
+  const schedule = withDiscussion(
+    withBreaks(inOrder, breaksFor(minutes, { omitsBreaks }), usableMinutes(minutes, { omitsBreaks }), breakAfter),
+    budgetMinutes,
   ).map((activity, index, all) => ({
     ...activity,
     at: WORKSHOP_PLANNING_MINUTES.welcome + totalMinutes(all.slice(0, index)),
@@ -178,7 +206,6 @@ export const buildPlan = (
     omitsBreaks,
     schedule,
     leftOut,
-    spareMinutes:
-      minutes - WORKSHOP_PLANNING_MINUTES.welcome - WORKSHOP_PLANNING_MINUTES.closing - totalMinutes(schedule),
+    spareMinutes: budgetMinutes - totalMinutes(schedule),
   }
 }

@@ -39,6 +39,8 @@ export const WORKSHOP_PLANNING_MINUTES = {
   case: 4,
   /** For answering a question of the closing quiz, watching its run and reading the reasons. */
   closingQuestion: 1.5,
+  /** For talking about their own system in pairs, and hearing two of them. */
+  ownSystem: 4,
   break: 5,
   longBreak: 10,
   closing: 5,
@@ -49,26 +51,36 @@ const MAX_IDLE_MINUTES = 10
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished
- * are left out.
+ * are left out. A group often leaves a lesson's last page with `@` or by quitting, so a page is also finished if its
+ * goals are reached, or if it has only text and they went on to another lesson.
  */
 export const minutesOnPages = (events: readonly ProgressEvent[], lesson: Lesson): ReadonlyMap<string, number> => {
   const spent = new Map<string, number>()
   const readPages = new Set<string>()
   let open: { readonly page: string; readonly at: string } | null = null
   let isFinished = false
+  const reachedGoals = new Set<string>()
+  const textPageIds = lesson.pages.flatMap(({ id, task }) => (task.kind === 'read' || task.kind === 'answer' ? id : []))
+  const spendUntil = ({ at }: ProgressEvent): void => {
+    if (open === null) return
+    const minutes = (Date.parse(at) - Date.parse(open.at)) / 60_000
+    if (minutes <= MAX_IDLE_MINUTES) spent.set(open.page, (spent.get(open.page) ?? 0) + minutes)
+    open = { page: open.page, at }
+  }
   for (const event of events) {
     if (!('lesson' in event) || event.lesson !== lesson.id) {
+      if (open !== null && event.kind === 'position') {
+        spendUntil(event)
+        if (textPageIds.includes(open.page)) readPages.add(open.page)
+      }
       open = null
       continue
     }
     // Opening a page saves the learner's `position`. A page opened after the lesson was finished is being reread, so
     // stop measuring.
     if (isFinished && event.kind === 'position') break
-    if (open !== null) {
-      const minutes = (Date.parse(event.at) - Date.parse(open.at)) / 60_000
-      if (minutes <= MAX_IDLE_MINUTES) spent.set(open.page, (spent.get(open.page) ?? 0) + minutes)
-      open = { page: open.page, at: event.at }
-    }
+    spendUntil(event)
+    if (event.kind === 'goal-reached') reachedGoals.add(event.goal)
     if (event.kind === 'position') open = { page: event.page, at: event.at }
     if (event.kind === 'page-read') {
       readPages.add(event.page)
@@ -76,6 +88,8 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: Lesson)
     }
     isFinished ||= event.kind === 'lesson-finished'
   }
+  for (const { id, task } of lesson.pages)
+    if (task.kind === 'goal' && task.goals.every(goal => reachedGoals.has(goal))) readPages.add(id)
   return new Map([...spent].filter(([page]) => readPages.has(page)))
 }
 

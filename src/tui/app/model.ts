@@ -18,6 +18,7 @@ import type { RouteOverviewState } from '../screens/route/route-overview.ts'
 import type { FindingSearchJob } from '../screens/sandbox/finding-search.ts'
 import type { SandboxState } from '../screens/sandbox/sandbox-state.ts'
 import type { WhatIfState } from '../screens/what-if/what-if-state.ts'
+import type { Slide } from '../screens/workshop/slides.ts'
 import type { TerminalKey } from '../terminal/key.ts'
 import type { Size } from '../terminal/size.ts'
 import type { Theme } from '../terminal/theme.ts'
@@ -50,6 +51,7 @@ export interface StateByScreen {
   readonly 'route-overview': RouteOverviewState
   /** The lesson and page that the user has typed so far on the "go to" screen. */
   readonly 'go-to': string
+  readonly slide: Slide
 }
 
 export type AppScreen =
@@ -110,6 +112,7 @@ const INITIAL_PARTS = {
     role: 'alone',
     banner: null,
     joinCommand: null,
+    discussionQuestions: [],
     acceptedUnlockCodes: [],
     typedUnlockDigits: '',
     doubleTapGuardStartMs: null,

@@ -16,6 +16,7 @@ import { routeOverviewDefinition } from '../screens/route/route-overview-screen.
 import { sandboxDefinition } from '../screens/sandbox/sandbox-definition.tsx'
 import { whatIfDefinition } from '../screens/what-if/what-if-definition.tsx'
 import { goToDefinition } from '../screens/workshop/go-to-screen.tsx'
+import { slideDefinition } from '../screens/workshop/slide-screen.tsx'
 import type { Define, ScreenDefinition } from '../widgets/screen/definition.ts'
 import { helpDefinition } from '../widgets/screen/help-screen.tsx'
 import { type BoundKey, withResults } from '../widgets/screen/key-table.ts'
@@ -85,6 +86,7 @@ const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Ki
   'design-review': plain(designReviewDefinition),
   help: plain(helpDefinition),
   'go-to': plain(goToDefinition),
+  slide: plain(slideDefinition),
 }
 
 /** Generic, so that TypeScript can check that `state` has the type that `SCREENS[kind]` expects. */

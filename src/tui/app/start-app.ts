@@ -60,6 +60,7 @@ export type AppStartOptions = {
   readonly role?: WorkshopRole
   /** The projector opens on a welcome with this command. */
   readonly joinCommand?: string
+  readonly discussionQuestions?: readonly string[]
   readonly notice?: string | null
   /** Whether somebody who has lately left this workshop goes back to where they were instead. */
   readonly rejoins?: boolean
@@ -125,9 +126,7 @@ export const startApp = async (
   const records = start.role === 'participant' && !isFresh ? saved.journal().events : []
   const events = convertEvents(toSortedProgressEvents(records, Date.now()), course)
   const [model, effects] = openStartScreen(
-    withWorkshopChanges(withWorkshopRole(home, start.role ?? 'alone', start.joinCommand), {
-      acceptedUnlockCodes: unlockCodesEntered(course, events),
-    }),
+    withWorkshopOf(start, home, unlockCodesEntered(course, events)),
     (start.rejoins && placeToRejoin(course, events, Date.now())) || start,
   )
   const persistence = isFresh ? createInMemoryPersistence() : createDiskPersistence(openStore, directory)
@@ -159,6 +158,13 @@ export const startApp = async (
   if (start.kind === 'own-design') watchDesignUntilClosed(start.watch, terminal, send)
   return app
 }
+
+const withWorkshopOf = (
+  { role = 'alone', joinCommand, discussionQuestions = [] }: AppStartOptions,
+  model: AppModel,
+  acceptedUnlockCodes: readonly string[],
+): AppModel =>
+  withWorkshopChanges(withWorkshopRole(model, role, joinCommand), { acceptedUnlockCodes, discussionQuestions })
 
 const themeOf = (
   { capabilities }: Terminal,

@@ -13,6 +13,8 @@ export interface WorkshopState {
   readonly banner: WorkshopBanner | null
   /** The command with which the room joins. While it is set, the projector shows it in place of the first page. */
   readonly joinCommand: string | null
+  /** What the lessons ask of the group's own system. Only the projector has them. */
+  readonly discussionQuestions: readonly string[]
   readonly acceptedUnlockCodes: readonly string[]
   readonly typedUnlockDigits: string
   /** The wall-clock time of the first vote on a prediction (see `DOUBLE_TAP_MS`). Null turns the guard off. */

@@ -58,10 +58,10 @@ describe('a plan', () => {
   )
 })
 
-test('the notes say when to hand over, and what to ask the room after each fallacy', async () => {
+test('the notes say when to hand over, and what to ask the room about each fallacy', async () => {
   const notes = flat(await printed('teach', 'fallacies', '--only', 'notes'))
   expect(notes.match(/Hand over (Left|Right) takes over/g).length).toBeGreaterThanOrEqual(8)
-  for (const question of fallacyQuestions) expect(notes).toContain(`Discuss ${question}`)
+  for (const question of fallacyQuestions) expect(notes.split('Discussion (4 min)')[1]).toContain(question)
 })
 
 describe('the handout', () => {
@@ -73,10 +73,10 @@ describe('the handout', () => {
     expect(words(markdown.replace('| key | what it does |', ''))).toBe(words(text))
   })
 
-  test('asks where each fallacy is assumed, and the takeaways end with the questions for a design review', async () => {
+  test('asks where the fallacies are assumed, and the takeaways end with the questions for a design review', async () => {
     expect(
       (await printed('teach', 'fallacies', '--only', 'handout')).match(/Where does our system assume this\?/g),
-    ).toHaveLength(8)
+    ).toHaveLength(1)
     const takeaways = await printed('teach', 'fallacies', '--only', 'takeaways', '--format', 'markdown')
     expect(takeaways.split('# Questions for a design review\n\n')[1]).toBe(
       fallacyQuestions.map(question => `- [ ] ${question}\n`).join(''),

@@ -28,7 +28,10 @@ const inRoom = (name, role = 'participant') => {
 describe("a story's plan", () => {
   it('has the quiz and the break where the story has them', () => {
     const { schedule, selection } = planFor(60)
-    expect(namesIn(schedule.filter(({ isOptional }) => !isOptional))).toEqual(CHAIN.toSpliced(2, 0, 'break'))
+    expect(namesIn(schedule.filter(({ isOptional }) => !isOptional))).toEqual([
+      ...CHAIN.toSpliced(2, 0, 'break'),
+      'discussion',
+    ])
     expect(selection).toBeUndefined()
   })
 

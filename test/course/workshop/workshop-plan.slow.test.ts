@@ -8,7 +8,7 @@ import { candidateActivitiesOf, totalMinutes } from '../../../src/course/worksho
 import { withBreakPage } from '../../../src/course/workshop/break-pages.ts'
 import { pagesWithDurationsOf } from '../../../src/course/workshop/page-times.ts'
 import { planWorkshop, workshopMinutesToCoverAll } from '../../../src/course/workshop/plan.ts'
-import { reserveMinutesOf } from '../../../src/course/workshop/schedule.ts'
+import { freeMinutesOf, reserveMinutesOf } from '../../../src/course/workshop/schedule.ts'
 import { applyLessonSelection } from '../../../src/course/workshop/selection.ts'
 import { WORDS_ALOUD_PER_MINUTE, WORKSHOP_PLANNING_MINUTES } from '../../../src/course/workshop/times.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -58,7 +58,8 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
           if (kind === 'answer') expect(tasks[at - 1]).toEqual({ kind: 'predict', prediction })
         }
       }
-      expect(spareMinutes + totalMinutes(ofKind(schedule, 'quiz'))).toBeGreaterThanOrEqual(minutes / 10)
+      const canGo = [...ofKind(schedule, 'quiz'), ...ofKind(schedule, 'discussion')]
+      expect(spareMinutes + totalMinutes(canGo)).toBeGreaterThanOrEqual(minutes / 10)
       expect(now + spareMinutes + 5).toBe(minutes)
       expect(ofKind(schedule, 'break').length > 0).toBe(minutes >= 60)
     }
@@ -123,7 +124,9 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
     const course = resolveChosenCourse(whole ? `${id}:${whole}` : id, bundledCourse)
     const { schedule, selection } = plan(id, workshopMinutesToCoverAll(course, [], 600) + (whole ? 30 : 0))
     expect(selection).toBe(whole)
-    expect(schedule.filter(({ kind, isOptional }) => kind !== 'break' && kind !== 'quiz' && !isOptional)).toMatchObject(
+    expect(
+      schedule.filter(({ kind, isOptional }) => !['break', 'discussion', 'quiz'].includes(kind) && !isOptional),
+    ).toMatchObject(
       candidateActivitiesOf(course, []).map(({ kind, number, minutes }) => ({
         kind,
         number,
@@ -264,7 +267,7 @@ describe('a workshop on the fallacies', () => {
         const planned = planWorkshop(course, courseWithoutStories.index, minutes, [])
         expect([...new Set(fallaciesIn(planned))], `${minutes} minutes`).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
         if (course.hasFixedSequence && planned.leftOut.length === 0) continue
-        expect(planned.spareMinutes + totalMinutes(ofKind(planned.schedule, 'quiz'))).toBeGreaterThanOrEqual(
+        expect(freeMinutesOf(planned) + totalMinutes(ofKind(planned.schedule, 'quiz'))).toBeGreaterThanOrEqual(
           minutes / 10,
         )
       }

@@ -1,13 +1,15 @@
 import { findLessonOrChapter } from '../../../course/catalogue/course.ts'
 import { displayedPageNumber } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
+import { goalsOf } from '../../../course/lesson/ideas.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
 import { type ChosenCourse, courseOfQuizIn } from '../../../course/workshop/chosen-course.ts'
 import { groupBy } from '../../../engine/kernel/group-by.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import type { ClassReport } from './class-report.ts'
-import { formatHeadcounts } from './headcount.ts'
+import { formatHeadcount, formatHeadcounts } from './headcount.ts'
 
 type LessonReport = ClassReport['lessons'][number]
 type Result = LessonReport['pages'][number]['questions'][number]
@@ -82,20 +84,41 @@ const placedResultsOf = (
   return [...groupBy(all, ({ result }) => `${result.question}\n${result.rightAnswer}`).values()].map(([first]) => first)
 }
 
+const MAX_WRONG_CHOICES = 2
+
+/** After the commonest, a wrong choice is worth the room's time only if several people made it. */
+const describeWrongChoices = ({ wrongChoices }: LessonReport['pages'][number]): readonly string[] =>
+  wrongChoices
+    .filter(({ chosenBy }, rank) => rank === 0 || (rank < MAX_WRONG_CHOICES && chosenBy.count > 1))
+    .flatMap(({ say, why, chosenBy }, rank) => [
+      `${rank === 0 ? 'Most common wrong choice' : 'Also wrong'}, made by ${formatHeadcount(chosenBy)}: ${say}`,
+      ...(why === null ? [] : [why]),
+    ])
+
+const describeGoals = ({ pages, lab }: Lesson, pageId: string): readonly string[] => {
+  const ids = pages.filter(({ id }) => id === pageId).flatMap(goalsOf)
+  return resolveLabWithBuiltIns(lab).goals.flatMap(({ id, description }) =>
+    ids.includes(id) ? `Goal: ${description}` : [],
+  )
+}
+
 /** Puzzles are left to their own section. */
 const difficultiesOfGoals = ({ lessons, people }: ClassReport, course: ChosenCourse): readonly GroupDifficulty[] =>
   lessons.flatMap(({ id, pages }) =>
     pages.flatMap((page): GroupDifficulty | [] => {
       const lesson = course.lesson(id)
-      const { stopped, skippedGoal, neededTips } = page
+      const { stopped, skippedGoal, failedFirstTry, neededTips } = page
       const summary = formatHeadcounts({
         'Stopped here': stopped,
         'Skipped the goal': skippedGoal,
+        'Failed at the first try': failedFirstTry,
         'Needed tips': neededTips,
       })
       if (summary === '' || lesson.pages.some(({ id, task }) => id === page.id && task.kind === 'puzzle')) return []
-      const failed = Math.max(stopped.count, skippedGoal.count)
-      return { kind: 'goal', place: placeOf(lesson, page), failed, of: people.count, summary, details: [] }
+      const failed = Math.max(stopped.count, skippedGoal.count, failedFirstTry.count)
+      const wrong = describeWrongChoices(page)
+      const details = wrong.length === 0 ? [] : [...describeGoals(lesson, page.id), ...wrong]
+      return { kind: 'goal', place: placeOf(lesson, page), failed, of: people.count, summary, details }
     }),
   )
 

@@ -7,7 +7,7 @@ export interface Headcount {
 /** Passed to each part of the report, so that the parts need not know about `--names`. */
 export type PeopleCounter = (people: readonly { readonly name: string }[]) => Headcount
 
-const formatHeadcount = ({ count, names }: Headcount): string =>
+export const formatHeadcount = ({ count, names }: Headcount): string =>
   names?.length ? `${count} (${names.join(', ')})` : `${count}`
 
 /** Leaves out the groups that have nobody in them. */

@@ -1,4 +1,5 @@
 import type { Page } from '../../../course/lesson/page.ts'
+import { formatRoughDurationMs } from '../../../engine/kernel/time.ts'
 import type { Lab } from '../../../engine/lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../../engine/lab/definition/lab-spec.ts'
 import type { Goal, ResolvedRunDefinition } from '../../../engine/lab/definition/tasks.ts'
@@ -9,8 +10,12 @@ import { describeSetting } from '../../../engine/player/controls.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 import { describeRoutines } from './keys-to-goal.ts'
 
-const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string =>
-  before.type === 'at' && when.type === 'at' && when.atUs - before.atUs <= 1000 ? 'at the same moment' : 'then'
+/** The same keys may win without their waits, so these are part of the attempt. */
+const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string => {
+  if (before.type !== 'at' || when.type !== 'at') return 'then'
+  const pauseMs = (when.atUs - before.atUs) / 1000
+  return pauseMs <= 1 ? 'at the same moment' : `${formatRoughDurationMs(pauseMs)} later`
+}
 
 const keyOf = ({ do: command }: ScheduledCommand): string => (command.verb === 'key' ? command.key : '')
 
@@ -19,7 +24,7 @@ const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly Sc
     .filter(scheduled => page.offeredKeys.includes(keyOf(scheduled)))
     .sort(({ when: a }, { when: b }) => (a.type === 'at' && b.type === 'at' ? a.atUs - b.atUs : 0))
 
-/** The knob settings and then the key presses, as in "p (partition), then w (write)". */
+/** The knob settings and then the key presses, as in "p (partition), 300 ms later w (write)". */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
   const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))
   const knobs = hints.flatMap(({ label, current: value }) =>
@@ -28,7 +33,7 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
   const keys = pressesOf(page, run).map((press, index, presses) => {
     const previous = presses[index - 1]
     const { key, label } = hints[page.offeredKeys.indexOf(keyOf(press))]!
-    const name = `${key} (${label})`
+    const name = previous && keyOf(previous) === keyOf(press) ? `${key} again` : `${key} (${label})`
     return previous ? `${describePause(previous, press)} ${name}` : name
   })
   const settings = knobs.length === 0 ? [] : [`Setting ${knobs.join(', ')}`]

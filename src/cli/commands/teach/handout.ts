@@ -8,6 +8,7 @@ import {
   type LessonOrPuzzleActivity,
   type WorkshopActivity,
 } from '../../../course/workshop/activities.ts'
+import { TRIO_RULE } from '../../../course/workshop/discussion.ts'
 import { pairTurnsOf } from '../../../course/workshop/pair-turns.ts'
 import type { WorkshopPlan } from '../../../course/workshop/schedule.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
@@ -17,13 +18,13 @@ import { renderReviewSheet } from './review-sheet.ts'
 import type { SheetFormat } from './sheet-format.ts'
 import {
   activityTitle,
+  describeHomework,
   formatFileNames,
   formatGoToDestination,
+  homeworkCommand,
   keyToLeaveExercise,
   participantCommand,
   pasteableCommand,
-  questionToTakeHome,
-  quizCommand,
   reviewQuestionsOf,
   sampleInputForGoToScreen,
   type WorkshopContext,
@@ -35,7 +36,10 @@ const KEY_TABLE = [
   ['digits', 'choose from a numbered list'],
   ['arrows', 'up/down choose a switch; left/right change it, or step in time'],
   ['space', 'play the run to its next stop'],
-  ['t u ! ]', 'get a tip, undo, restart the run, skip the goal'],
+  ['t u ]', 'get a tip, undo, skip the goal'],
+  ['k p d h', 'kill, partition, drop or heal, in an experiment'],
+  ['!', 'play the run again; an experiment may keep its faults'],
+  ['esc', 'leave an experiment or a what-if, and get the page back'],
   ['#', 'show DONE; press it twice for HELP'],
   ['V', 'fill the screen with your vote, to hold up'],
   ['@', 'go to a page or another activity'],
@@ -52,8 +56,7 @@ const howToInstall = ({ handedOutFiles }: WorkshopContext, { paragraph, code }: 
   ),
 ]
 
-const HOW_TO_PAIR =
-  'You work in pairs at one keyboard. The list below says who has it: whoever sits on the left, or on the right. Whoever "is the machine" takes its decisions by hand. Say what you expect before you press a key. Your partner advises, and keeps their hands off.'
+const HOW_TO_PAIR = `You work in pairs at one keyboard. The list below says who has it: whoever sits on the left, or on the right. Whoever "is the machine" takes its decisions by hand. Say what you expect before you press a key. Your partner advises, and keeps their hands off. ${TRIO_RULE}`
 
 const API_EXAMPLES = `  // TypeScript
   machine.on('ask', async (body, sender) => {
@@ -168,7 +171,6 @@ const tasksOf = (
         ...aboutLesson(activity).map(paragraph),
         ...lessonTasks(activity, workshop.plan).map(checkbox),
         ...incidentNumbersOnPagesOf(activity).map(number => checkbox(`Incident ${number}: ${INCIDENT_TASK}`)),
-        ...(workshop.ideasIn(activity.lesson.id).length > 0 ? [checkbox(questionToTakeHome(activity.lesson))] : []),
       ]
     case 'puzzle':
       return puzzleTasks(activity, format)
@@ -188,11 +190,13 @@ const tasksOf = (
         checkbox(INCIDENT_TASK),
       ]
     case 'case':
-      return ['Open the question with @. Agree on an answer, and enter it.', questionToTakeHome(activity.standIn)].map(
-        checkbox,
-      )
-    case 'quiz':
-      return [checkbox(`Agree on an answer to each of its ${workshop.quizQuestions.length} questions, and enter it.`)]
+      return [checkbox('Open the question with @. Agree on an answer, and enter it.')]
+    case 'discussion':
+      return [checkbox(workshop.questionForDiscussion)]
+    case 'quiz': {
+      const which = activity.questionCount < workshop.quizQuestions.length ? 'its first' : 'its'
+      return [checkbox(`Agree on an answer to each of ${which} ${activity.questionCount} questions, and enter it.`)]
+    }
   }
 }
 
@@ -225,7 +229,7 @@ export const renderHandout = (workshop: WorkshopContext, format: SheetFormat): r
   const { title, launchCommand, plan, handedOutFiles, review, fallacies } = workshop
   const { heading, paragraph, code, join } = format
   const example = sampleInputForGoToScreen(plan)
-  const homework = plan.schedule.some(({ kind }) => kind === 'quiz') ? undefined : quizCommand(workshop)
+  const homework = homeworkCommand(workshop)
   const withCommand = (text: string, command: string): readonly string[] => [paragraph(text), code(command)]
   return [
     format.title(`Handout: ${title}`),
@@ -262,10 +266,10 @@ export const renderHandout = (workshop: WorkshopContext, format: SheetFormat): r
       pasteableCommand({ ...workshop, lessonsArgument: null }, 'progress export YOUR-NAME.jsonl'),
     ),
     ...withCommand(
-      'Send the file to your partner too. On their own computer, this adds the workshop to their progress:',
+      'Send the file to your partner too, or to both in a trio. On their own computer, this adds the workshop to their progress:',
       pasteableCommand({ ...workshop, lessonsArgument: null }, 'progress import YOUR-NAME.jsonl'),
     ),
-    ...(homework === undefined ? [] : withCommand('At home, take the quiz:', homework)),
+    ...(homework === undefined ? [] : withCommand(describeHomework(workshop), homework)),
     ...(review === null
       ? []
       : withCommand(

@@ -5,12 +5,13 @@ import { isChapter, type Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { nameOfPage } from '../../../course/play/prediction-page.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
+import { CLOSING_QUESTION, TRIO_RULE } from '../../../course/workshop/discussion.ts'
 import { type PairTurn, pairTurnsOf } from '../../../course/workshop/pair-turns.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/schedule.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
-import type { InstructorNote } from './instructor-note.ts'
+import { type InstructorNote, instructorNotesUnderLabel } from './instructor-note.ts'
 import {
   authorsNotes,
   instructorNotesForCase,
@@ -23,14 +24,14 @@ import { instructorNotesForExercise, instructorNotesForIncident } from './task-n
 import { whatIfNotes } from './what-if-notes.ts'
 import {
   activityTitle,
+  describeHomework,
   formatFileNames,
   formatGoToDestination,
   formatWorkshopTime,
+  homeworkCommand,
   keyToLeaveExercise,
   pasteableCommand,
   projectorCommand,
-  questionToTakeHome,
-  quizCommand,
   reviewQuestionsOf,
   sampleInputForGoToScreen,
   type WorkshopContext,
@@ -65,6 +66,8 @@ const contingencyAdvice = ({
   meaning,
 }: ReturnType<typeof sampleInputForGoToScreen>): Record<string, string> => ({
   'Catch up': `Press @, type a number such as ${destination} (${meaning}) and press enter. That works for you and for latecomers. Anybody who has quit runs the same command again, and is back where they left.`,
+  Faults:
+    'Where the goal does not ask for them, k, p and d open an experiment, which says so and is not judged. There, ! replays it with its faults. Esc brings the page back.',
   'What if': '& replays a page with one thing changed. To leave, press esc until the page is back, as you left it.',
   'Q&A': '> has more about a page, and / searches the course. For real products, run this in a second terminal:',
 })
@@ -123,14 +126,6 @@ const turnNotes = (turns: readonly PairTurn[], page: Page): readonly InstructorN
     return [[at > 0 && verb === 'takes over' ? 'Hand over' : 'Pairs', `${seat} ${verb}${ROLE_WORDS[role]}.`]]
   })
 
-const questionsForRoom = (
-  { lesson, isPartialLesson }: LessonOrPuzzleActivity,
-  { ideasIn }: WorkshopContext,
-): readonly InstructorNote[] => {
-  const [idea] = isPartialLesson ? [] : ideasIn(lesson.id)
-  return idea === undefined ? [] : [['Discuss', idea.asks ?? questionToTakeHome(lesson)]]
-}
-
 const notesOnPages = (
   activity: LessonOrPuzzleActivity & ScheduledActivity,
   workshop: WorkshopContext,
@@ -164,6 +159,30 @@ const notesOnPages = (
 
 const HOW_TO_QUIZ = `Each pair agrees on its answers. With ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes left, ask for a show of hands on who missed each. Open the hardest with @, and answer it on the projector: only then do its explanation and any replay appear.`
 
+const howToShow = (slide: string): string => `On the projector, press @, type ${slide} and press enter.`
+
+const notesOnDiscussion = ({
+  plan,
+  questionForDiscussion,
+  questionsOn,
+}: WorkshopContext): readonly InstructorNote[] => [
+  ['Do', `${howToShow('d')} Give the pairs half of the time, and then hear two of them.`],
+  ['Ask', questionForDiscussion],
+  ...instructorNotesUnderLabel(
+    'Shown',
+    questionsOn(plan.schedule.flatMap(each => (each.kind === 'lesson' ? each.lesson.id : []))),
+  ),
+]
+
+const notesOnQuiz = (count: number, { quizQuestions }: WorkshopContext): readonly (readonly InstructorNote[])[] => {
+  const homework =
+    count < quizQuestions.length ? ` There is time for the first ${count} questions, and the others are homework.` : ''
+  return [
+    [['Do', `Everybody presses @, types q and presses enter.${homework} ${HOW_TO_QUIZ}`]],
+    ...quizQuestions.map(instructorNotesForQuizQuestion),
+  ]
+}
+
 const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
   const format = (...notes: readonly InstructorNote[]): string => formatNotes(notes, workshop)
   const howToOpen = (id: string): InstructorNote => [
@@ -187,7 +206,6 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
           ],
         ),
         ...notesOnPages(activity, workshop),
-        format(...questionsForRoom(activity, workshop)),
       ]
     case 'puzzle':
       return notesOnPages(activity, workshop)
@@ -214,13 +232,12 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
           activity.recap,
         ]),
       ]
+    case 'discussion':
+      return [format(...notesOnDiscussion(workshop))]
     case 'quiz':
-      return [
-        format(['Do', HOW_TO_QUIZ]),
-        ...workshop.quizQuestions.map((asked, index) => format(...instructorNotesForQuizQuestion(asked, index))),
-      ]
+      return notesOnQuiz(activity.questionCount, workshop).map(notes => format(...notes))
     case 'break':
-      return []
+      return [format(['Do', `${howToShow('b')} It reminds anybody who is leaving to export their progress.`])]
   }
 }
 
@@ -239,16 +256,14 @@ const WARM_UP: InstructorNote = [
   'Ask everybody to try the optional warm-up before they come. Anybody who is still in it when you begin quits with q and pastes the line at the top of the handout.',
 ]
 
-const AFTER_A_LESSON: InstructorNote = [
-  'Discuss',
-  'If a lesson ends early, ask one pair what they tried first. Then put its question to the room, about their own system.',
-]
-
 const notesOnFallacies = (workshop: WorkshopContext): readonly string[] =>
   workshop.fallacies.length === 0
     ? []
     : [
-        formatNote(['Say', 'Programmers tend to assume these things, and each of them is false:']),
+        formatNote([
+          'Say',
+          'Programmers tend to assume these things, and each of them is false. The projector lists them:',
+        ]),
         ...workshop.fallacies.map(({ fallacy, title }) => formatNote(['', `${fallacy}. "${title}"`])),
       ]
 
@@ -263,15 +278,15 @@ const pointsOf = ({ schedule }: WorkshopPlan): readonly string[] =>
 
 const notesOnClosing = (workshop: WorkshopContext): readonly string[] => {
   const { plan, leader } = workshop
-  const hasQuiz = plan.schedule.some(({ kind }) => kind === 'quiz')
-  const homework = hasQuiz ? undefined : quizCommand(workshop)
+  const homework = homeworkCommand(workshop)
   const points = pointsOf(plan)
   return [
-    formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
+    formatNote(['Do', howToShow('c')]),
+    formatNote(['Ask', CLOSING_QUESTION]),
     ...points.map(point => formatNote(['Say', point])),
     ...(homework === undefined
       ? []
-      : [formatNote(['Say', 'At home, take the quiz. The handout has its command:']), homework]),
+      : [formatNote(['Say', `${describeHomework(workshop)} The handout has the command:`]), homework]),
     ...(points.length === 0
       ? []
       : [
@@ -282,7 +297,7 @@ const notesOnClosing = (workshop: WorkshopContext): readonly string[] => {
         ]),
     formatNote([
       'Do',
-      'Each pair quits with q and exports its progress, as the handout says. The partner without the laptop gets a copy, to import at home. Collect the files where you started the projector, and run:',
+      'Each pair quits with q and exports its progress, as the handout says. Whoever has no laptop gets a copy, to import at home. Collect the files where you started the projector, and run:',
     ]),
     pasteableCommand({ ...workshop, ...leader }, `class report *.jsonl --about ${leader.learnArgument}`),
   ]
@@ -313,7 +328,6 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
         .filter(([kind]) => kinds.includes(kind))
         .map(formatGuidance),
       ...(kinds.includes('exercise') ? [formatNote(WARM_UP)] : []),
-      ...(kinds.some(kind => kind.endsWith('goal')) ? [formatNote(AFTER_A_LESSON)] : []),
       formatNote(['Late', adviceOnRunningLate(plan)]),
       ...(kinds.includes('vote') ? [formatNote(['All agree', IF_ALL_AGREE])] : []),
       ...Object.entries(contingencyAdvice(sampleInputForGoToScreen(plan))).map(formatNote),
@@ -328,7 +342,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       ]),
       formatNote([
         'Do',
-        `Seat people in pairs at one keyboard, as Left and Right. In each lesson one breaks the system and the other repairs it, and then they swap. Each pair runs the line on the projector. Go through the keys on the handout.${kinds.includes('goal') || kinds.includes('questions') ? ' Have them press # to show DONE, and enter to get back.' : ''}`,
+        `Seat people in pairs at one keyboard, as Left and Right. In each lesson one breaks the system and the other repairs it, and then they swap. ${TRIO_RULE} Each pair runs the line on the projector. Go through the keys on the handout.${kinds.includes('goal') || kinds.includes('questions') ? ' Have them press # to show DONE, and enter to get back.' : ''}`,
       ]),
     ),
     ...plan.schedule.map(activity =>

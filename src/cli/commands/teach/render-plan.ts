@@ -3,6 +3,7 @@ import { numberedPages } from '../../../course/lesson/counted-pages.ts'
 import { totalMinutes } from '../../../course/workshop/activities.ts'
 import { MIN_MINUTES_FOR_CASES } from '../../../course/workshop/plan.ts'
 import {
+  freeMinutesOf,
   minutesForAllOf,
   quizInReserveOf,
   reserveMinutesOf,
@@ -25,7 +26,9 @@ import {
   type WorkshopContext,
 } from './workshop-context.ts'
 
-const remarksOn = (activity: ScheduledActivity, { story }: WorkshopContext): readonly string[] => {
+const remarksOn = (activity: ScheduledActivity, { story, quizQuestions }: WorkshopContext): readonly string[] => {
+  if (activity.kind === 'quiz' && activity.questionCount < quizQuestions.length)
+    return [`${activity.questionCount} of its ${quizQuestions.length} questions`]
   if (!('pages' in activity)) return activity.isOptional ? ['extra'] : []
   const { lesson, number, pages } = activity
   const votes = pages.filter(({ page }) => page.task.kind === 'predict').length
@@ -66,7 +69,7 @@ const describeSelection = ({ plan, requiresExercise }: WorkshopContext): readonl
   ]
   const sentences = [
     ...(schedule.some(activity => 'pages' in activity && activity.lesson.isExcerpt)
-      ? ['A shortened lesson does not count as finished, so people can take it in full later.']
+      ? ["A shortened lesson stays open in people's own progress, so they can take it in full later."]
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),
     ...(workshopMinutesToCoverCorePages === undefined
@@ -144,12 +147,12 @@ const describeCases = ({ schedule }: WorkshopPlan): readonly string[] =>
 
 const describeMissingReserve = (plan: WorkshopPlan): readonly string[] => {
   const { minutes, spareMinutes, schedule, leftOut } = plan
-  if (spareMinutes >= reserveMinutesOf(minutes)) return []
+  if (freeMinutesOf(plan) >= reserveMinutesOf(minutes)) return []
   if (quizInReserveOf(plan)) return [wrapParagraph(describeSpareTime(plan))]
   const spare = `This plan is tight. It has ${spareMinutes === 0 ? 'no time' : formatCount(spareMinutes, 'minute')} to spare.`
   // Further minutes would go to what is left out.
   if (leftOut.length > 0) return [wrapParagraph(spare)]
-  const activities = schedule.filter(({ kind }) => kind !== 'break')
+  const activities = schedule.filter(({ kind }) => kind !== 'break' && kind !== 'discussion')
   const roomy = shortestWorkshopWithReserve(totalMinutes(activities), plan, minutes)
   return [wrapParagraph(`${spare} To keep a tenth for questions, give --minutes ${roomy}.`)]
 }

@@ -1,7 +1,12 @@
 import { isQuickPage } from '../../../course/lesson/core-pages.ts'
 import type { LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
 import type { PageWithDuration } from '../../../course/workshop/page-times.ts'
-import { quizInReserveOf, type ScheduledActivity, type WorkshopPlan } from '../../../course/workshop/schedule.ts'
+import {
+  freeMinutesOf,
+  quizInReserveOf,
+  type ScheduledActivity,
+  type WorkshopPlan,
+} from '../../../course/workshop/schedule.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
@@ -10,15 +15,20 @@ import type { InstructorNote } from './instructor-note.ts'
 import { formatGoToDestination, formatWorkshopTime } from './workshop-context.ts'
 
 /** How late the leader may be before a lesson has to be cut. */
-const slackMinutesOf = (plan: WorkshopPlan): number => plan.spareMinutes + (quizInReserveOf(plan)?.minutes ?? 0)
+const slackMinutesOf = (plan: WorkshopPlan): number => freeMinutesOf(plan) + (quizInReserveOf(plan)?.minutes ?? 0)
 
-export const describeSpareTime = (plan: WorkshopPlan): string =>
-  `The plan has ${formatCount(plan.spareMinutes, 'minute')} to spare.${quizInReserveOf(plan) ? ' If you need more, the quiz becomes homework.' : ''}`
+export const describeSpareTime = (plan: WorkshopPlan): string => {
+  const cuts = [
+    ...(quizInReserveOf(plan) ? ['the quiz becomes homework'] : []),
+    ...(freeMinutesOf(plan) > plan.spareMinutes ? ['the discussion goes'] : []),
+  ]
+  return `The plan has ${formatCount(plan.spareMinutes, 'minute')} to spare.${cuts.length > 0 ? ` If you need more, ${cuts.join(', and then ')}.` : ''}`
+}
 
 export const adviceOnRunningLate = (plan: WorkshopPlan): string =>
   [
     describeSpareTime(plan),
-    ...(quizInReserveOf(plan) ? [`Together, that covers ${slackMinutesOf(plan)} minutes.`] : []),
+    ...(slackMinutesOf(plan) > plan.spareMinutes ? [`Together, that covers ${slackMinutesOf(plan)} minutes.`] : []),
     'Beyond that, make the cuts under "Late" until you have caught up.',
     ...(plan.schedule.some(({ isOptional }) => isOptional) ? ['Give up the extras before you cut anything else.'] : []),
     ...(plan.schedule.some(activity => activity.kind === 'lesson' && activity.lesson.isQuick)
@@ -62,7 +72,7 @@ const cutsInLesson = ({ lesson, number, pages }: LessonOrPuzzleActivity): readon
 }
 
 const cutsIn = (activity: ScheduledActivity, { schedule }: WorkshopPlan): readonly string[] => {
-  const next = schedule.find(({ at, kind }) => at > activity.at && kind !== 'break')
+  const next = schedule.find(({ at, kind }) => at > activity.at && kind !== 'break' && kind !== 'discussion')
   const destination = next && formatGoToDestination(next)
   const omit = (how: string): string =>
     saving(
@@ -70,6 +80,7 @@ const cutsIn = (activity: ScheduledActivity, { schedule }: WorkshopPlan): readon
       activity.minutes,
     )
   if (activity.kind === 'break') return []
+  if (activity.kind === 'discussion') return [omit('leave its questions to the takeaways')]
   if (activity.isOptional) return [omit('leave out this extra')]
   if (activity.kind === 'lesson') return [...cutsInLesson(activity), omit('say its point')]
   if (activity.kind === 'case') return [omit('say its point')]
@@ -83,7 +94,9 @@ const cutsIn = (activity: ScheduledActivity, { schedule }: WorkshopPlan): readon
 export const lateNotesFor = (activity: ScheduledActivity, plan: WorkshopPlan): readonly InstructorNote[] => {
   const cuts = cutsIn(activity, plan)
   if (cuts.length === 0) return []
-  const slack = activity.kind === 'quiz' ? plan.spareMinutes : slackMinutesOf(plan)
+  const slackBefore = { quiz: plan.spareMinutes, discussion: slackMinutesOf(plan) - activity.minutes }
+  const slack =
+    activity.kind === 'quiz' || activity.kind === 'discussion' ? slackBefore[activity.kind] : slackMinutesOf(plan)
   const opening = `If ${slack === 0 ? '' : `over ${slack} min `}behind`
   const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. Failing that, ${cuts.at(-1)}`
   return [['Late', `${opening}, ${advice}.`]]

@@ -1,3 +1,4 @@
+import { isQuickPage } from '../../../course/lesson/core-pages.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { expectedPageAt } from '../../../course/play/expected-run.ts'
@@ -31,6 +32,12 @@ export const whatIfNotes = (lesson: Lesson, lab: Lab, page: Page, limit: number)
   const questions = whatIfsOfPage(unopenedPageAt(lesson, lab, index)).slice(0, limit)
   if (questions.length === 0) return []
   const before = runToCompletion(replayBaseline(expectedBaselineOf(expectedPageAt(lesson, lab, index))))
+  // Nobody solves a quick goal on the projector, and a what-if opens only once the goal is reached.
+  if (page.task.kind === 'goal' && isQuickPage(lesson, page))
+    return questions.map((question, position) => [
+      position === 0 ? 'If early' : '',
+      `${position === 0 ? 'A pair that is done presses & and 1' : 'Then enter'} for "${question.ask}" ${describeAnswer(before, question)}`,
+    ])
   const ask = page.task.kind === 'goal' ? 'With the goal solved on the projector, ask' : 'Ask'
   return questions.map((question, position) => [
     'Then',

@@ -1,8 +1,6 @@
 import type { StandInCase } from '../../../course/catalogue/course.ts'
 import { hasOwnNumber } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
-import type { IdeaDefinition } from '../../../course/lesson/ideas.ts'
-import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Misconceptions } from '../../../course/questions/misconceptions.ts'
 import type { Route } from '../../../course/route/route.ts'
 import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../course/workshop/activities.ts'
@@ -20,8 +18,9 @@ export interface WorkshopContext extends WorkshopMaterials {
   readonly fallacies: readonly StandInCase[]
   /** The questions of the plan's quiz, in the order in which it asks them. */
   readonly quizQuestions: readonly ClosingQuestion[]
-  /** The ideas that a lesson or chapter covers. */
-  readonly ideasIn: (lessonId: string) => readonly IdeaDefinition[]
+  /** What the ideas of these lessons or chapters ask of a design. */
+  readonly questionsOn: (lessonIds: readonly string[]) => readonly string[]
+  readonly questionForDiscussion: string
   readonly requiresExercise: boolean
   readonly isRoute: boolean
   readonly story: Route | undefined
@@ -95,6 +94,8 @@ export const activityTitle = (activity: WorkshopActivity): string => {
       return `${headingOf(activity.standIn)}, one question`
     case 'quiz':
       return 'The quiz'
+    case 'discussion':
+      return 'Discussion'
     case 'break':
       return 'Break'
   }
@@ -111,19 +112,26 @@ export const keyToLeaveExercise = (
 }
 
 /** The questions for a design review on what the plan teaches. */
-export const reviewQuestionsOf = ({ plan, ideasIn }: WorkshopContext): readonly string[] => {
+export const reviewQuestionsOf = ({ plan, questionsOn }: WorkshopContext): readonly string[] => {
   const ids = plan.schedule.flatMap(activity =>
     activity.kind === 'lesson' ? activity.lesson.id : activity.kind === 'case' ? activity.standIn.lesson : [],
   )
-  return [...new Set(ids.flatMap(ideasIn).flatMap(({ asks }) => asks ?? []))]
+  return questionsOn(ids)
 }
 
-/** What a pair asks itself at the end of a lesson. It gives nothing away, so the handout can have it. */
-export const questionToTakeHome = ({ fallacy }: Pick<Lesson, 'fallacy'>): string =>
-  fallacy === undefined ? 'Where does this matter in our system?' : 'Where does our system assume this?'
+/** How many questions of its quiz the plan has time for. */
+export const questionCountInRoom = ({ plan }: WorkshopContext): number =>
+  plan.schedule.find(activity => activity.kind === 'quiz')?.questionCount ?? 0
 
-/** Undefined unless the workshop is on the fallacies, or on a story with a quiz. */
-export const quizCommand = (workshop: WorkshopContext): string | undefined => {
+/** Undefined unless the fallacies or the story have a quiz, and the workshop has no time for all of it. */
+export const homeworkCommand = (workshop: WorkshopContext): string | undefined => {
+  const count = questionCountInRoom(workshop)
+  if (count > 0) return count < workshop.quizQuestions.length ? participantCommand(workshop) : undefined
   const topic = workshop.story?.questions.length ? workshop.subjectArgument : workshop.fallacies[0]?.ownerId
   return topic && pasteableCommand(workshop, `quiz ${topic}`)
 }
+
+export const describeHomework = (workshop: WorkshopContext): string =>
+  questionCountInRoom(workshop) > 0
+    ? 'At home, finish the quiz. Start the workshop again, press @, type q and press enter.'
+    : 'At home, take the quiz.'

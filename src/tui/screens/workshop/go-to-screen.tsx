@@ -10,6 +10,7 @@ import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
 import { bindKeys } from '../../widgets/screen/key-table.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { GO_TO_KEYS, type GoToTransition, placeOfTypedText } from './go-to.ts'
+import { SLIDE_TITLES, SLIDES } from './slides.ts'
 
 /** If the numbers have gaps, only the last is sure to be that of a page which is shown. */
 const examplePageOf = ({ numberedPagePositions: { length }, mainPages, optionalPages }: LessonSummary): number =>
@@ -30,6 +31,10 @@ const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): Re
     ...course.exercises.map(({ title }, index) => ({ place: `e${index + 1}`, title: `Exercise: ${title}` })),
     ...cases.map(standIn => ({ place: `f${standIn.fallacy}`, title: `One question on "${standIn.title}"` })),
     ...(quiz ? [{ place: 'q', title: `The quiz (q1 to q${questionsPerSitting(quiz)} for its questions)` }] : []),
+    ...(context.workshop.role === 'instructor' ? [...SLIDES] : []).map(([place, slide]) => ({
+      place,
+      title: SLIDE_TITLES[slide],
+    })),
   ]
   const destinations = all.filter(({ place }) => place.startsWith(letter))
   const selected = destinations.findIndex(

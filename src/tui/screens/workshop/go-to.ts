@@ -12,6 +12,7 @@ import {
   resumeGroupQuiz,
   type TopicQuizState,
 } from '../quiz/topic-quiz.ts'
+import { SLIDES, type Slide } from './slides.ts'
 
 const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
@@ -20,7 +21,10 @@ const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransitio
     : { state: typed, leaves: 'home', effects: [{ type: 'open-exercise', id: exercise.id }] }
 }
 
-export type GoToTransition = ScreenTransition<string, { readonly kind: 'quiz'; readonly state: TopicQuizState }>
+export type GoToTransition = ScreenTransition<
+  string,
+  { readonly kind: 'quiz'; readonly state: TopicQuizState } | { readonly kind: 'slide'; readonly state: Slide }
+>
 
 const openingQuiz = (typed: string, quiz: TopicQuizState): GoToTransition => ({
   state: typed,
@@ -71,6 +75,8 @@ export const placeOfTypedText = (typed: string): string =>
 
 const goTo = (typed: string, context: ScreenContext): GoToTransition => {
   const place = placeOfTypedText(typed)
+  const slide = context.workshop.role === 'instructor' && SLIDES.get(place)
+  if (slide) return { state: typed, leaves: 'back', opens: { kind: 'slide', state: slide } }
   const quiz = closingQuizOf(context.course)
   if (/^q\d*$/.test(place) && quiz !== undefined) return goToQuiz(place, quiz, context)
   if (/^e\d*$/.test(place)) return goToExercise(place, context)

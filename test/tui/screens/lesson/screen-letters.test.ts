@@ -27,7 +27,7 @@ describe("a stored lab's move with another letter on the screen", () => {
     const { lesson, lab, task } = open().lesson
     const [[page], [goal]] = [lesson.pages, task.goals]
     expect(describeKeysToGoal(lesson, lab, page, goal)).toBe('Press a, then b.')
-    expect(describeHowToReproduce(lab, page, goal.solution)).toBe('a (Alice writes), then b (Bob reads)')
+    expect(describeHowToReproduce(lab, page, goal.solution)).toBe('a (Alice writes), 300 ms later b (Bob reads)')
   })
 
   it("is recognised by it in the author's words", () => {

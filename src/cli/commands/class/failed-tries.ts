@@ -1,0 +1,113 @@
+import type { FailedTry } from '../../../course/events/progress-event.ts'
+import type { Lesson } from '../../../course/lesson/lesson.ts'
+import { groupBy } from '../../../engine/kernel/group-by.ts'
+import { lookup } from '../../../engine/kernel/lookup.ts'
+import type { Lab } from '../../../engine/lab/definition/lab.ts'
+import { type Goal, hasMachine, type MachineGoal } from '../../../engine/lab/definition/tasks.ts'
+import { formatCommand, scanCommand } from '../../../engine/lab/language/command-text.ts'
+import { Scanner } from '../../../engine/lab/language/scanner.ts'
+import { describeCommand } from '../../../engine/lab/run/tell-command.ts'
+import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
+import { labelsOfRoutine, resultOf, startTrial, trialsAfterChoices } from '../../../engine/lab/tasks/trial.ts'
+import { describeSetting } from '../../../engine/player/controls.ts'
+import { verdictOnCase } from '../../../engine/player/routine-verdict.ts'
+import type { Headcount, PeopleCounter } from './headcount.ts'
+
+/** Tries that lost for the same reason. */
+export interface WrongChoice {
+  /** The commonest of them, in the words of the screen. */
+  readonly say: string
+  readonly why: string | null
+  readonly chosenBy: Headcount
+}
+
+interface Told extends Pick<WrongChoice, 'say' | 'why'> {
+  /** The same for all tries that fail alike. */
+  readonly cause: string
+}
+
+/** The routine is played again, so the reason is that of today's lab. Null if it would not lose there. */
+const tellRoutine = (lab: Lab, goal: MachineGoal, { choices }: FailedTry): Told | null => {
+  const trial = trialsAfterChoices(startTrial(lab, goal), choices)[0]!
+  if (resultOf(trial).kind !== 'failed') return null
+  const { text, reasons } = verdictOnCase(trial, trial.caseIndex)
+  const say = labelsOfRoutine(trial)
+    .map(label => `"${label}"`)
+    .join(', then ')
+  return { say, why: text, cause: reasons?.[0]?.template ?? text }
+}
+
+/** The words for a move, by its command. Only those that are listed get any, so that no text of a journal is quoted. */
+const labelsOfMoves = (lab: Lab, { solution, wrongAttempts }: Goal): ReadonlyMap<string, string> => {
+  const commands = [
+    ...lab.nodes.flatMap(({ id }) =>
+      ['crash', 'restart', 'cut'].map(verb => scanCommand(new Scanner(`${verb}(${id})`))),
+    ),
+    ...[solution, ...wrongAttempts].flatMap(run => run.commands.map(command => command.do)),
+  ]
+  return new Map([
+    ...commands.map(command => [formatCommand(command), describeCommand(lab, command)] as const),
+    ...lab.keys.map(({ letter, label }) => [letter, label] as const),
+    ...lab.knobs.map(({ key, label }) => [key ?? '', label] as const),
+  ])
+}
+
+/** Only a setting gets its reason, because the same moves can fail differently at other moments. */
+const tellMoves = (lab: Lab, goal: Goal, { choices, settings = {} }: FailedTry): Told | null => {
+  const labels = labelsOfMoves(lab, goal)
+  const moves = choices.map(choice =>
+    labels.has(choice) ? `"${labels.get(choice)}"` : choice.startsWith('drop(') ? 'a dropped message' : 'another move',
+  )
+  const switches = lab.knobs.filter(({ name }) => lookup(settings, name) !== undefined)
+  const values = switches.flatMap(knob =>
+    knob.values.filter(({ name }) => name === settings[knob.name]).map(value => describeSetting(knob, value)),
+  )
+  if (values.length < Object.keys(settings).length || values.length + moves.length === 0) return null
+  const listed = goal.wrongAttempts.filter(wrong =>
+    switches.every(({ name, initial }) => (wrong.settings[name] ?? initial) === settings[name]),
+  )
+  const say = [...(values.length > 0 ? [`set ${values.join(', ')}`] : []), ...moves].join(', then ')
+  return { say, why: moves.length === 0 && listed.length === 1 ? listed[0]!.because : null, cause: say }
+}
+
+/** Each has to be played again, and rarer ones would not make the list. */
+const MAX_TRIES_TO_TELL = 12
+/** A longer one is no slip that a leader could repeat. */
+const MAX_CHOICES = 20
+
+interface PersonWithTries {
+  readonly name: string
+  readonly failedTries: ReadonlyMap<string, readonly FailedTry[]>
+}
+
+/** The one that most people made comes first. */
+export const wrongChoicesAt = (
+  lesson: Lesson,
+  goalIds: readonly string[],
+  people: readonly PersonWithTries[],
+  countPeople: PeopleCounter,
+): readonly WrongChoice[] => {
+  const tries = people
+    .flatMap(person => goalIds.flatMap(id => person.failedTries.get(id) ?? []).map(failed => ({ person, failed })))
+    .filter(({ failed }) => failed.choices.length <= MAX_CHOICES)
+  if (tries.length === 0) return []
+  const lab = resolveLabWithBuiltIns(lesson.lab)
+  const told = [
+    ...groupBy(tries, ({ failed }) => JSON.stringify([failed.goal, failed.choices, failed.settings])).values(),
+  ]
+    .map(same => ({ failed: same[0].failed, makers: new Set(same.map(({ person }) => person)) }))
+    .sort((a, b) => b.makers.size - a.makers.size || a.failed.choices.length - b.failed.choices.length)
+    .slice(0, MAX_TRIES_TO_TELL)
+    .flatMap(({ failed, makers }) => {
+      const goal = lab.goals.find(({ id }) => id === failed.goal)!
+      const words = hasMachine(goal) ? tellRoutine(lab, goal, failed) : tellMoves(lab, goal, failed)
+      return words === null ? [] : { ...words, makers }
+    })
+  return [...groupBy(told, ({ cause }) => cause).values()]
+    .map(alike => ({
+      say: alike[0].say,
+      why: alike[0].why,
+      chosenBy: countPeople(people.filter(person => alike.some(({ makers }) => makers.has(person)))),
+    }))
+    .sort((a, b) => b.chosenBy.count - a.chosenBy.count)
+}
