@@ -1,11 +1,12 @@
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { renderCheatSheet } from '../../src/cli/commands/notes/cheat-sheet.ts'
+import { renderRevisionSheet } from '../../src/cli/commands/notes/revision-sheet.ts'
 import { partsOfNotes } from '../../src/cli/commands/notes/notes-scope.ts'
 import { renderMarkdown, renderMarkdownHeading } from '../../src/cli/commands/notes/render-markdown.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { headingOf } from '../../src/course/lesson/heading.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
+import { isToRememberPage } from '../../src/course/lesson/to-remember-page.ts'
 import { BLOCKS } from '../course/takeaways/blocks.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
@@ -24,7 +25,27 @@ test.each(['', 'fallacies', 'cap/cp-or-ap'])('notes %s has each chosen lesson, w
 const printed = async (...argv) => (await netsplit(['notes', ...argv])).out
 
 test('several subjects are printed in the order given', async () => {
-  expect(await printed('pacelc', 'cap')).toBe(`${await printed('pacelc')}\n${await printed('cap')}`)
+  const headingsOf = async (...subjects) => (await printed(...subjects)).match(/^##? .*/gm)
+  expect(await headingsOf('pacelc', 'cap')).toEqual([...(await headingsOf('pacelc')), ...(await headingsOf('cap'))])
+})
+
+test.each(['cap pacelc', ...bundledCourse.index.tracks.map(({ id }) => id)])(
+  'the sheet on %s has at most 2,000 words, every table of its summaries, and each term once',
+  async subjects => {
+    const sheet = await printed(...subjects.split(' '))
+    expect(sheet.split(/\s+/).filter(word => /[\p{L}\d]/u.test(word)).length).toBeLessThanOrEqual(2000)
+    const tables = partsOfNotes(bundledCourse, subjects.split(' '))
+      .flatMap(({ lessons }) => lessons.flatMap(({ pages }) => pages.filter(isToRememberPage)))
+      .flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === 'table'))
+    for (const table of tables) expect(sheet).toContain(renderMarkdown([table]))
+    const definitions = sheet.match(/(?<=^(- )?)\*\*[^*]+\*\*: /gm)
+    expect(definitions).toEqual([...new Set(definitions)])
+  },
+)
+
+test.each(['cap', 'pacelc', 'base', 'fallacies'])('the sheet on %s opens by stating it', async id => {
+  const { says } = bundledCourse.glossary().find(entry => entry.id === id)
+  expect((await printed(id)).split('\n\n')[1]).toContain(says)
 })
 
 test('the lessons of a track share its heading, and none comes twice', async () => {
@@ -55,16 +76,16 @@ test.each(['fallacy', 'cap fallacy'])('notes %s is refused', async subjects => {
   })
 })
 
-test('a lesson without a takeaway has its recap, and each linked term once', () => {
+test('a lesson without a takeaway has its recap, and the linked terms that this uses', () => {
   const lesson = bundledCourse.lesson('cap/cp-or-ap')
-  const pages = [{ ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl)'), more: [] }]
+  const pages = [{ ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl) [c](glossary:cdn)'), more: [] }]
   const course = {
     ...bundledCourse,
-    lesson: () => ({ ...lesson, title: 'Caches', recap: 'They expire.', pages }),
+    lesson: () => ({ ...lesson, title: 'Caches', recap: 'They have TTLs.', pages }),
     glossary: () => ['ttl', 'cdn'].map(id => ({ id, term: id.toUpperCase(), says: 'A <b>.', see: [] })),
   }
-  expect(renderCheatSheet(course, [lesson.id]).split('\n## ')[1]).toBe(
-    'Caches\n\nThey expire.\n\n### Terms\n\n- **TTL**: A \\<b\\>.\n',
+  expect(renderRevisionSheet(course, [lesson.id]).split('\n## ')[1]).toBe(
+    'Caches\n\nThey have TTLs.\n\n### Terms\n\n- **TTL**: A \\<b\\>.\n',
   )
 })
 

@@ -6,7 +6,7 @@ import { UsageError } from '../usage-error.ts'
 
 export const notesCommand = defineCommand({
   command: 'notes [subjects..]',
-  describe: 'Print a cheat sheet, or whole lessons, as Markdown',
+  describe: 'Print a revision sheet, or whole lessons, as Markdown',
   positionals: { subjects: variadicPositional('Tracks, lessons, routes or chapters (default: the whole course)') },
   options: {
     full: flagOption('Print whole lessons with their pictures and sources, but no answers'),
@@ -14,7 +14,7 @@ export const notesCommand = defineCommand({
   },
   examples: [
     ['$0 notes fallacies > fallacies.md', 'Save the key points and terms of each fallacy'],
-    ['$0 notes cap pacelc base > exam.md', 'Save one sheet on three subjects'],
+    ['$0 notes cap pacelc > exam.md', 'Save one sheet on two subjects'],
     ['$0 notes --design-review > review.md', 'Save the questions for a design review'],
     ['$0 notes cap/cp-or-ap --full > cp-or-ap.md', 'Save a lesson to read without the tutor'],
   ],
@@ -33,8 +33,8 @@ export const notesCommand = defineCommand({
       return context.stdout.write(renderDesignReview(course, subjects))
     }
     if (!full) {
-      const { renderCheatSheet } = await import('./notes/cheat-sheet.ts')
-      return context.stdout.write(renderCheatSheet(course, subjects))
+      const { renderRevisionSheet } = await import('./notes/revision-sheet.ts')
+      return context.stdout.write(renderRevisionSheet(course, subjects))
     }
     const { renderLessonsAsMarkdown } = await import('./notes/full-notes.ts')
     const options = { unicode: context.unicode, folder: context.courseFolder }
