@@ -1,8 +1,8 @@
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { renderRevisionSheet } from '../../src/cli/commands/notes/revision-sheet.ts'
 import { partsOfNotes } from '../../src/cli/commands/notes/notes-scope.ts'
 import { renderMarkdown, renderMarkdownHeading } from '../../src/cli/commands/notes/render-markdown.ts'
+import { renderRevisionSheet } from '../../src/cli/commands/notes/revision-sheet.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { headingOf } from '../../src/course/lesson/heading.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
@@ -78,7 +78,9 @@ test.each(['fallacy', 'cap fallacy'])('notes %s is refused', async subjects => {
 
 test('a lesson without a takeaway has its recap, and the linked terms that this uses', () => {
   const lesson = bundledCourse.lesson('cap/cp-or-ap')
-  const pages = [{ ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl) [c](glossary:cdn)'), more: [] }]
+  const pages = [
+    { ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl) [c](glossary:cdn)'), more: [] },
+  ]
   const course = {
     ...bundledCourse,
     lesson: () => ({ ...lesson, title: 'Caches', recap: 'They have TTLs.', pages }),

@@ -83,7 +83,7 @@ it.each(courseWithoutStories.index.routes)(
     const { schedule, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesToCoverAll(course, []), [])
     expect(leftOut).toEqual([])
     const taught = schedule.flatMap(slot =>
-      slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind,
+      ['break', 'discussion'].includes(slot.kind) ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind,
     )
     expect(taught).toEqual(
       route.stops.flatMap(({ lesson, tasks }) =>

@@ -161,8 +161,8 @@ export const minutesForAllOf = ({ minutes, schedule, leftOut, omitsBreaks }: Wor
 }
 
 /**
- * Adds the discussion, before a closing quiz. If time is short, up to half of that quiz becomes homework, because people
- * can answer questions alone but cannot discuss alone. Failing that, there is no discussion.
+ * Adds the discussion, before a closing quiz. If time is short, up to half of that quiz becomes homework, because
+ * people can answer questions alone but cannot discuss alone. Failing that, there is no discussion.
  */
 const withDiscussion = (
   activities: readonly WorkshopActivity[],

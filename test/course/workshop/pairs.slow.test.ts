@@ -59,7 +59,7 @@ describe('a plan', () => {
 })
 
 test('the notes say when to hand over, and what to ask the room about each fallacy', async () => {
-  const notes = flat(await printed('teach', 'fallacies', '--only', 'notes'))
+  const notes = flat(await printed('teach', 'fallacies', '--only', 'notes', '--full'))
   expect(notes.match(/Hand over (Left|Right) takes over/g).length).toBeGreaterThanOrEqual(8)
   for (const question of fallacyQuestions) expect(notes.split('Discussion (4 min)')[1]).toContain(question)
 })

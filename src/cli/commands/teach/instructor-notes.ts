@@ -11,7 +11,7 @@ import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/s
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
-import { type InstructorNote, instructorNotesUnderLabel } from './instructor-note.ts'
+import { type InstructorNote, instructorNotesUnderLabel, onlyInFull } from './instructor-note.ts'
 import {
   authorsNotes,
   instructorNotesForCase,
@@ -166,11 +166,16 @@ const notesOnDiscussion = ({
   questionForDiscussion,
   questionsOn,
 }: WorkshopContext): readonly InstructorNote[] => [
-  ['Do', `${howToShow('d')} Give the pairs half of the time, and then hear two of them.`],
+  [
+    'Do',
+    `${howToShow('d')} It shows the lessons' questions. Give the pairs half of the time, and then hear two of them.`,
+  ],
   ['Ask', questionForDiscussion],
-  ...instructorNotesUnderLabel(
-    'Shown',
-    questionsOn(plan.schedule.flatMap(each => (each.kind === 'lesson' ? each.lesson.id : []))),
+  ...onlyInFull(
+    instructorNotesUnderLabel(
+      'Shown',
+      questionsOn(plan.schedule.flatMap(each => (each.kind === 'lesson' ? each.lesson.id : []))),
+    ),
   ),
 ]
 
