@@ -49,8 +49,9 @@ it('a placeholder in a stop is replaced, and a mistyped one is reported on its l
   )
 })
 
-it('explain and the cheat sheet find a term that only a stop links to', async () => {
-  const folder = tinyCourseFolder(withStop('goal: done', 'It crossed the [wire](glossary:wire).'), {
+it('explain and the revision sheet find a term that only a stop links to', async () => {
+  const lesson = withStop('goal: done', 'It crossed the [wire](glossary:wire).')
+  const folder = tinyCourseFolder(lesson.replace('recap: One sentence.', 'recap: A wire can break.'), {
     'glossary.yaml': 'entries: [{ id: wire, term: wire, says: It carries messages. }]',
   })
   expect(await printed(folder, 'explain', 'wire')).toMatch(/It crossed the wire\..*--page an-answer/s)

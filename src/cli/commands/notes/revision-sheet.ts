@@ -20,8 +20,12 @@ const summaryOf = ({ pages, recap }: Lesson): readonly ProseBlock[] => {
   return blocks.length > 0 ? blocks : [paragraphBlock(recap)]
 }
 
-/** A term such as "leader (primary)" is known by its first part. */
-const namesOf = ({ term, aliases = [] }: GlossaryEntry): readonly string[] => [term.replace(/ \(.*/, ''), ...aliases]
+/** A term such as "leader (primary)" is known by its first part, and "network partition" also by its id. */
+const namesOf = ({ id, term, aliases = [] }: GlossaryEntry): readonly string[] => [
+  id,
+  term.replace(/ \(.*/, ''),
+  ...aliases,
+]
 
 /** The entry that has the name of the track, as the CAP theorem has. */
 const subjectOf = ({ index, glossary }: Course, title: string): GlossaryEntry | undefined => {
@@ -30,9 +34,8 @@ const subjectOf = ({ index, glossary }: Course, title: string): GlossaryEntry | 
   return glossary().find(entry => namesOf(entry).some(name => names.includes(name.toLowerCase())))
 }
 
-/** An abbreviation has to match in case, so that "CA" is not found in "can". */
 const isUsedIn = (text: string, name: string): boolean =>
-  new RegExp(`\\b${RegExp.escape(name)}(e?s)?\\b`, name === name.toUpperCase() ? '' : 'i').test(text)
+  new RegExp(`\\b${RegExp.escape(name)}(e?s)?\\b`, 'i').test(text)
 
 /** The terms that the lesson's main path links to, as far as its heading or its summary uses them. */
 const termsOf = (lesson: Lesson, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
