@@ -4,6 +4,7 @@ import { caseSchema } from '../../src/course/cases/case-schema.ts'
 import { exerciseSchema } from '../../src/course/exercises/exercise-schema.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
+import { cardsSchema } from '../../src/course/lesson/parse-cards.ts'
 import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/questions/quiz-question.ts'
 import { routeSchema } from '../../src/course/route/route-file.ts'
@@ -175,6 +176,7 @@ export const AUTHOR_PARTS: Parts = {
   'live label': () => memberList(objectsOf(panelSchema).flatMap(liveLabelsIn).slice(0, 1)),
   questions: () => questionList(quizQuestionSchema),
   'case questions': () => questionList(caseSchema.shape.question),
+  cards: () => memberList(objectsOf(cardsSchema)),
   route: () => memberList(objectsOf(routeSchema)),
   exercise: () => memberList(objectsOf(exerciseSchema)),
   brief: () => memberList(objectsOf(briefSchema)),

@@ -21,4 +21,5 @@ export interface LessonFiles {
   /** Its text is empty if there is no such file. */
   readonly quiz: TextFile
   readonly puzzle?: LabFile
+  readonly cards?: TextFile
 }

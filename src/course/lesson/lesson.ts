@@ -1,5 +1,6 @@
 import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
 import type { QuizQuestion } from '../questions/quiz-question.ts'
+import type { Card } from './card.ts'
 import type { FormerPages } from './former-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
@@ -14,6 +15,7 @@ export interface Lesson extends FrontMatter {
   readonly lab: LabDefinition
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
+  readonly cards?: readonly Card[]
   readonly tools?: readonly ToolInLesson[]
   /**
    * True for a copy of the lesson that skips pages of the main path, as in a route or a short workshop. Reading an

@@ -15,6 +15,7 @@ import { courseSchema } from '../catalogue/course-file.ts'
 import { exerciseSchema } from '../exercises/exercise-schema.ts'
 import { glossarySchema } from '../glossary/glossary.ts'
 import { chapterFrontMatterSchema, frontMatterSchema } from '../lesson/front-matter.ts'
+import { cardsSchema } from '../lesson/parse-cards.ts'
 import { withArchive } from '../migrations/with-archive.ts'
 import { misconceptionsSchema } from '../questions/misconceptions.ts'
 import { quizSchema } from '../questions/quiz-question.ts'
@@ -31,6 +32,7 @@ const schemas = {
   retired: retiredSchema,
   exercise: exerciseSchema,
   quiz: quizSchema,
+  cards: cardsSchema,
   route: routeSchema,
   brief: briefSchema,
   design: ownDesignSchema,

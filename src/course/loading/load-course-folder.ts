@@ -103,6 +103,7 @@ export const readLessonFiles = (id: string, folder: string, bundled?: Course): L
     ? readContentFile(folder, 'quiz.yaml')
     : { file: join(folder, 'quiz.yaml'), text: '' },
   ...(findFile(folder, 'puzzle.yaml') ? { puzzle: readLabFile(folder, 'puzzle.yaml', bundled) } : {}),
+  ...(findFile(folder, 'cards.yaml') ? { cards: readContentFile(folder, 'cards.yaml') } : {}),
 })
 
 export interface LoadCourseOptions {

@@ -6,6 +6,7 @@ import { parseFrontMatter, splitFrontMatter, validateIdMatchesFolder } from '../
 import { interpolateClaims } from '../lesson/interpolate-claims.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
+import { parseCards } from '../lesson/parse-cards.ts'
 import { parsePages } from '../lesson/parse-pages.ts'
 import { parseQuiz } from '../lesson/parse-quiz.ts'
 import { loadLegacyLesson } from '../migrations/lesson/load-legacy-lesson.ts'
@@ -37,5 +38,7 @@ export const loadLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Less
   const legacy = loadLegacyLesson(files, labEvaluator, (lab, identity) =>
     loadLessonLabs(lab, files.puzzle, identity, labEvaluator),
   )
-  return upgradeLesson(legacy ?? readLesson(files, labEvaluator), files)
+  const lesson = upgradeLesson(legacy ?? readLesson(files, labEvaluator), files)
+  const { cards } = files
+  return cards ? { ...lesson, cards: parseCards(parseYamlFile(cards.file, cards.text), lesson) } : lesson
 }

@@ -60,6 +60,8 @@ const lessonAndChapterIds = (context: RouteContext): readonly string[] =>
 const MINUTES_PER_STOP = 0.5
 /** The time to read a stop's `ask` and its answer, about 30 words. */
 const MINUTES_PER_ASK = 0.2
+/** The time to read a card's question and its points, about 80 words. */
+const MINUTES_PER_CARD = 0.5
 
 /** By page id. A prediction's entry also covers its answer. */
 const repeatedPagesOf = (
@@ -84,6 +86,21 @@ const repeatedPagesOf = (
     }),
   )
 
+const minutesOfEnding = ({ cards, ask }: RouteDefinition['stops'][number]): number =>
+  cards ? cards.length * MINUTES_PER_CARD : ask === undefined ? 0 : MINUTES_PER_ASK
+
+const validateCardIds = (
+  { cards = [] }: RouteDefinition['stops'][number],
+  lesson: Lesson,
+  errorAt: RouteErrorFactory,
+): void => {
+  const ids = (lesson.cards ?? []).map(({ id }) => id)
+  for (const [at, id] of cards.entries()) {
+    const remedy = ids.length > 0 ? formatSuggestion(id, ids) : 'write it in its cards.yaml, or remove this entry'
+    if (!ids.includes(id)) throw errorAt(['cards', at], `${lesson.id} has no card "${id}"; ${remedy}`)
+  }
+}
+
 const stopOf = (
   definition: RouteDefinition['stops'][number],
   context: RouteContext,
@@ -98,6 +115,7 @@ const stopOf = (
   if (definition.ask !== undefined && definition.remedy === undefined)
     throw errorAt(['ask'], 'this question has no answer; write one under "remedy"')
   const lesson = context.lesson(definition.lesson)
+  validateCardIds(definition, lesson, errorAt)
   const entries = (definition.pages ?? mainPath(lesson.pages).map(({ id }) => id)).map(toSelectedPage)
   const parts = withCurrentPageIds(entries, lesson)
   const excerpt = excerptOf(lesson, parts)
@@ -125,7 +143,7 @@ const stopOf = (
     minutes:
       selfStudyMinutesOfPages(excerpt, shownPages) +
       (isChapter(lesson) ? 0 : MINUTES_PER_STOP) +
-      (definition.ask === undefined ? 0 : MINUTES_PER_ASK),
+      minutesOfEnding(definition),
     practice: definition.practice.map((entry, at) =>
       readPractice(entry, context, (path, sentence) => errorAt(['practice', at, ...path], sentence)),
     ),
@@ -133,6 +151,7 @@ const stopOf = (
     ...(definition.afterQuiz && { isAfterQuiz: true }),
     advice: definition.remedy,
     ask: definition.ask,
+    cardIds: definition.cards,
     shownPages: shownPages.map(({ id }) => ({
       ...(parts.find(({ pageId }) => pageId === id) ?? toSelectedPage(id)),
       ...(lesson.pages.some(page => page.id === id && page.optional) && { isOptional: true }),

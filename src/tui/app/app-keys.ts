@@ -5,6 +5,7 @@ import { DESIGN_KEYS } from '../screens/design/design-keys.ts'
 import { OWN_DESIGN_KEYS } from '../screens/design/own-design-keys.ts'
 import { EXERCISE_KEYS } from '../screens/exercise/exercise-keys.ts'
 import { EXPERIMENT_KEYS } from '../screens/experiment/experiment-keys.ts'
+import { EXPLAIN_KEYS } from '../screens/explain/explain-keys.ts'
 import { initiallyHighlightedExerciseId } from '../screens/home/exercises.ts'
 import { MENU_KEYS } from '../screens/home/menu-keys.ts'
 import { INCIDENT_KEYS } from '../screens/incident/incident-keys.ts'
@@ -171,6 +172,7 @@ export const keysByScreen = (): ReadonlyMap<string, readonly KeyDescription[]> =
     'An experiment': EXPERIMENT_KEYS,
     'A what-if': WHAT_IF_KEYS,
     'A quiz': QUIZ_KEYS,
+    'Explain it': EXPLAIN_KEYS,
     'The end of a track': TRACK_RECAP_KEYS,
     "A route's steps": ROUTE_LIST_KEYS,
     Progress: PROGRESS_KEYS,

@@ -6,6 +6,7 @@ import type { DesignState } from '../screens/design/design-state.ts'
 import type { OwnDesignState } from '../screens/design/own-design-state.ts'
 import type { ExerciseState } from '../screens/exercise/exercise-state.ts'
 import type { ExistingSolutionPromptState } from '../screens/existing-solution/existing-solution.ts'
+import type { ExplainState } from '../screens/explain/explain-state.ts'
 import type { MenuState } from '../screens/home/menus.ts'
 import type { IncidentState } from '../screens/incident/incident-state.ts'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
@@ -52,6 +53,7 @@ export interface StateByScreen {
   /** The lesson and page that the user has typed so far on the "go to" screen. */
   readonly 'go-to': string
   readonly slide: Slide
+  readonly explain: ExplainState
 }
 
 export type AppScreen =

@@ -1,7 +1,15 @@
 import { firstUnreadPage } from '../../course/learner/route-progress.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, stopAt } from '../../course/route/route.ts'
+import {
+  cardsAfterStop,
+  findRoute,
+  pageIndexInRoute,
+  pagesOfRoute,
+  type Route,
+  stopAt,
+} from '../../course/route/route.ts'
+import { explaining } from '../screens/explain/explain-state.ts'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
 import {
   FALLACY_QUIZ_ENTRY,
@@ -15,21 +23,27 @@ import type { RouteOverviewTransition } from '../screens/route/route-overview-sc
 import { menuValueOf } from '../widgets/screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
-import { type AppModel, HOME_SCREEN, popScreen } from './model.ts'
+import { type AppModel, HOME_SCREEN, popScreen, pushScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 import { effectToOpenRoutePage, openOverview, openRouteEnd } from './open-route.ts'
 import { goOnTo, openRouteList, openSuggestion } from './route-list-transitions.ts'
 
+/** Goes on after a stop's pages and its cards. */
+export const leaveStop = (model: AppModel, route: Route, lessonId: string): AppUpdateResult => {
+  const stop = stopAt(route, lessonId)
+  const list = routeListOf(route.id, model)
+  const next = entryAfterStop(list, lessonId)
+  return stop && suggestsBreak(stop, next)
+    ? openOverview(model, route, { part: 'break', stop, next })
+    : goOnTo(model, list, next)
+}
+
 /** Called when the learner turns past the last page that the route shows of the lesson. */
 export const openAfterStop = (model: AppModel, route: Route, { lesson }: LessonState): AppUpdateResult => {
   const stop = stopAt(route, lesson.id)
-  const list = routeListOf(route.id, model)
-  const next = entryAfterStop(list, lesson.id)
   const left = { ...popScreen(model), lastLesson: null }
-  if (stop?.ask !== undefined) return openOverview(left, route, { part: 'question', stop, next })
-  return stop && suggestsBreak(stop, next)
-    ? openOverview(left, route, { part: 'break', stop, next })
-    : goOnTo(left, list, next)
+  const state = stop && explaining(cardsAfterStop(stop, lesson), { route, lesson: lesson.id })
+  return state ? [pushScreen(left, { kind: 'explain', state }), []] : leaveStop(left, route, lesson.id)
 }
 
 /** Called when the learner turns back from the first page that the route shows of the lesson. */
@@ -42,9 +56,6 @@ export const openPreviousRoutePage = (model: AppModel, route: Route, state: Less
 const openAfterOverview = (model: AppModel, state: RouteOverviewState): AppUpdateResult => {
   const { route } = state
   if (state.part === 'summary') return openRouteEnd(model, route)
-  if (state.part === 'question') return openOverview(popScreen(model), route, { ...state, part: 'answer' })
-  if (state.part === 'answer' && suggestsBreak(state.stop, state.next))
-    return openOverview(popScreen(model), route, { ...state, part: 'break' })
   return goOnTo(popScreen(model), routeListOf(route.id, model), state.next)
 }
 

@@ -3,6 +3,7 @@ import { designDefinition } from '../screens/design/design-definition.tsx'
 import { ownDesignDefinition } from '../screens/design/own-design-definition.tsx'
 import { exerciseDefinition } from '../screens/exercise/exercise-definition.tsx'
 import { existingSolutionDefinition } from '../screens/existing-solution/existing-solution-screen.tsx'
+import { explainDefinition } from '../screens/explain/explain-screen.tsx'
 import { menuDefinition } from '../screens/home/menu-definition.tsx'
 import type { MenuState } from '../screens/home/menus.ts'
 import { incidentDefinition } from '../screens/incident/incident-definition.tsx'
@@ -23,6 +24,7 @@ import { type BoundKey, withResults } from '../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../widgets/screen/transition.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
+import { applyExplainTransition } from './explain-transitions.ts'
 import { applyIncidentTransition } from './incident-transitions.ts'
 import { applyExerciseTransition, applyLessonTransition } from './lesson-transitions.ts'
 import { applyMenuTransition } from './menu-choices.ts'
@@ -87,6 +89,7 @@ const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Ki
   help: plain(helpDefinition),
   'go-to': plain(goToDefinition),
   slide: plain(slideDefinition),
+  explain: custom(explainDefinition, applyExplainTransition),
 }
 
 /** Generic, so that TypeScript can check that `state` has the type that `SCREENS[kind]` expects. */

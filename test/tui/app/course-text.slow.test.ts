@@ -15,12 +15,12 @@ const CONTROLS = '\x1b[2J\x1b]0;a new title\x07\x07\b\x9b5m\u202e'
 const MARK = '§'
 
 const TEXT_FIELDS =
-  /^(title|lessonTitle|about|question|recap|fact|remedy|belief|stem|say|why|assumed|code|fix|text|cite|term|project|excerpt|ask|advice|suits)$/
+  /^(title|lessonTitle|about|question|recap|fact|remedy|belief|stem|say|why|assumed|code|fix|text|cite|term|project|excerpt|ask|advice|suits|points|answer)$/
 
 /** Puts `extra` after the first word of each text. Labs stay as they are, because their hashes name them. */
 const withExtra = (value, extra, field = '') => {
   if (typeof value === 'string') return TEXT_FIELDS.test(field) ? value.replace(/\S+/, `$&${extra}`) : value
-  if (Array.isArray(value)) return value.map(item => withExtra(item, extra))
+  if (Array.isArray(value)) return value.map(item => withExtra(item, extra, field === 'points' ? field : ''))
   if (value?.constructor !== Object || field === 'lab' || field === 'puzzle') return value
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withExtra(item, extra, key)]))
 }
@@ -103,7 +103,9 @@ const SCREENS = {
   'going to a page': trial => voting(trial).press('@ 1'),
   'a sign': trial => voting(trial).press('#'),
   "a route's steps": trial => trial.choose(`route ${routeOf(trial.course).id}`),
-  ...Object.fromEntries(['answer', 'summary', 'break'].map(part => [`a route's ${part}`, overview(part)])),
+  'a card': trial => trial.openPage(LESSON, 'to-remember').press('x enter'),
+  'a follow-up': trial => trial.openPage(LESSON, 'to-remember').press('x enter > enter'),
+  ...Object.fromEntries(['summary', 'break'].map(part => [`a route's ${part}`, overview(part)])),
   "a route's end": screen(course => ({ kind: 'route-end', route: routeOf(course).id, highlighted: '' })),
   'the end of a track': screen(({ index, extra }) => {
     const mistakes = [{ lessonTitle: extra, question: extra, wrongAnswer: extra, correction: extra }]

@@ -98,6 +98,7 @@ const route = bundledCourse.index.routes.find(({ stops }) => stops.some(({ ask }
 const screen = one => withModel(model => pushScreen(model, one))
 const overview = part =>
   screen({ kind: 'route-overview', state: { route, part, stop: route.stops.find(({ ask }) => ask) } })
+const card = trial => trial.openPage('cap/misconceptions', 'to-remember').press('x')
 const mistaken = then(quiz, '1 enter enter 1 enter enter 1 enter enter 1 escape')
 const progress = trial => mistaken(trial).press('escape escape').choose('progress')
 const mistake = lessonTitle => ({ lessonTitle, question: 'Who?', wrongAnswer: 'Alice', correction: 'Bob' })
@@ -185,7 +186,9 @@ export const SCREEN_STATES = {
   }),
   'a design review': screen({ kind: 'design-review', state: [{ title: 'Retries', questions: ['Who retries?'] }] }),
   "a route's steps": choose(`route ${route.id}`),
-  "a route's question": overview('question'),
+  'a card': card,
+  "a card's points": trial => card(trial).press('a enter'),
+  'a follow-up': trial => card(trial).press('enter > enter'),
   "a route's summary": overview('summary'),
   "a route's end": screen({ kind: 'route-end', route: route.id, highlighted: '' }),
   "an exercise's task": openExercise,

@@ -215,15 +215,17 @@ const findPlaceholdersInYaml = (text: string, claimIds: readonly string[]): read
 
 /** In a lesson's YAML, the learner would see a placeholder's braces instead of a number. */
 const placeholderWarnings = (
-  { lesson, lab, quiz, puzzle }: LessonFiles,
+  { lesson, lab, quiz, puzzle, cards }: LessonFiles,
   claimIds: readonly string[],
 ): readonly ContentError[] => {
   const { bodyLine } = splitFrontMatter(lesson)
   const frontMatter = { ...lesson, text: lesson.text.split('\n', bodyLine - 1).join('\n') }
   const problem = 'is replaced by a number only on the pages of lesson.md; move it to a page, or remove it'
-  return [frontMatter, lab, quiz, ...(puzzle ? [puzzle] : [])].flatMap(({ file, text }) =>
-    findPlaceholdersInYaml(text, claimIds).map(({ typed, line }) => warning({ file, line }, `${typed} ${problem}`)),
-  )
+  return [frontMatter, lab, quiz, puzzle ?? [], cards ?? []]
+    .flat()
+    .flatMap(({ file, text }) =>
+      findPlaceholdersInYaml(text, claimIds).map(({ typed, line }) => warning({ file, line }, `${typed} ${problem}`)),
+    )
 }
 
 /** Says why the page does not open at the moment that its `at:` names. Undefined if it does, or names none. */

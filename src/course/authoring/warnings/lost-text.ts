@@ -39,7 +39,9 @@ const lostTextIn = (file: string, yaml: string): readonly ContentError[] => {
   visit(parseDocument(yaml), {
     Scalar: (role, scalar, ancestors) => {
       const keys = ancestors.flatMap(node => (isPair(node) && isScalar(node.key) ? String(node.key.value) : []))
-      const isProse = PROSE_KEY.test(keys.at(-1) ?? '') || keys.slice(-2).some(key => PROSE_COLLECTION.test(key))
+      const isOnCard = basename(file) === 'cards.yaml' && keys.at(-1) !== 'id'
+      const isProse =
+        isOnCard || PROSE_KEY.test(keys.at(-1) ?? '') || keys.slice(-2).some(key => PROSE_COLLECTION.test(key))
       const loss = role !== 'key' && scalar.type === 'PLAIN' && isProse ? describeLoss(scalar, yaml) : null
       const cut = QUESTION_KEY.test(keys.at(-1) ?? '') ? whyQuestionCanBeCut(String(scalar.value)) : null
       const markdown =
@@ -68,7 +70,7 @@ export const lostTextWarningsInFile = (file: string): readonly ContentError[] =>
 const CONTENT_DEPTH = 2
 
 /** These files are optional, so nothing else notices that one has the wrong extension. */
-const MISNAMED_FILE = /^(quiz|puzzle|retired|glossary|misconceptions)\.(?:yml|yaml\.txt)$/i
+const MISNAMED_FILE = /^(quiz|puzzle|cards|retired|glossary|misconceptions)\.(?:yml|yaml\.txt)$/i
 
 /** Warns of text that is never read, is cut short or shows raw Markdown, in a course, a lesson or an exercise. */
 export const lostTextWarnings = (folder: string): readonly ContentError[] =>

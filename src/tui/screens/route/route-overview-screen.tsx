@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { isQuizDone } from '../../../course/learner/route-progress.ts'
-import { BACK_FROM_FIELD_KEY } from '../../widgets/prose/text-field.ts'
 import { BACKSPACE, ENTER, LEAVE, scrollArticle } from '../../widgets/screen/common-keys.ts'
 import type { ScreenComponentProps, ScreenContext } from '../../widgets/screen/context.ts'
 import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
@@ -11,21 +10,14 @@ import { labelOfNextOnRoute, type RouteOverviewState, routeOverviewOf } from './
 
 const enterLabelOf = (state: RouteOverviewState, { progress }: ScreenContext): string => {
   if (state.part === 'summary') return `next: ${isQuizDone(state.route, progress) ? 'where to go' : 'a short quiz'}`
-  return state.part === 'question' ? 'show an answer' : `next: ${labelOfNextOnRoute(state.route, state.next)}`
+  return `next: ${labelOfNextOnRoute(state.route, state.next)}`
 }
-
-/** In characters. Five full rows leave room for the question and our answer at 80x24. */
-const MAX_ANSWER_LENGTH = 350
-
-/** Backspace then belongs to the answer. */
-const isTypingAnswer = ({ part, typed }: RouteOverviewState): boolean => part === 'question' && typed !== undefined
 
 const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<RouteOverviewState>): ReactNode => (
   <Screen
     context={context}
     title={'stop' in state ? state.stop.title : state.route.title}
     paged={routeOverviewOf(state, context)}
-    hasHelp={state.part !== 'question' || !state.typed}
   />
 )
 
@@ -37,8 +29,6 @@ const OVERVIEW_KEYS: KeyTable<RouteOverviewState, RouteOverviewTransition> = [
   { ...ENTER, footer: enterLabelOf, press: state => ({ state, turn: 'forward' }) },
   {
     ...BACKSPACE,
-    keys: ['backspace', BACK_FROM_FIELD_KEY],
-    when: (state, _, key) => isTypingAnswer(state) === (key === BACK_FROM_FIELD_KEY),
     footer: { label: 'previous page', short: 'back' },
     press: state => ({ state, turn: 'back' }),
   },
@@ -48,16 +38,6 @@ const OVERVIEW_KEYS: KeyTable<RouteOverviewState, RouteOverviewTransition> = [
 
 export const routeOverviewDefinition: Define<RouteOverviewState, RouteOverviewTransition> = (state, context) => ({
   keys: () => bindKeys(OVERVIEW_KEYS, state, context),
-  field: () =>
-    state.part === 'question'
-      ? {
-          text: state.typed ?? '',
-          isNumeric: false,
-          maxLength: MAX_ANSWER_LENGTH,
-          isCommand: key => !state.typed && ['/', '@'].includes(key),
-          withText: typed => ({ ...state, typed }),
-        }
-      : null,
   ticking: null,
   paging: { text: () => routeOverviewOf(state, context).text },
   cursor: null,

@@ -1,5 +1,11 @@
 import { isQuizDone } from '../../../course/learner/route-progress.ts'
-import { hasPagesAfterQuiz, isStory, type Route, type RouteStop } from '../../../course/route/route.ts'
+import {
+  endsWithQuestion,
+  hasPagesAfterQuiz,
+  isStory,
+  type Route,
+  type RouteStop,
+} from '../../../course/route/route.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { line } from '../../terminal/line.ts'
 import { narrow, oneOf, spaced, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
@@ -11,16 +17,14 @@ import { formatTimeLeft } from './route-list-lines.ts'
 
 /**
  * A screen of a route that belongs to no lesson. The closing summary has the advice of each stop, such as "Give each
- * call a timeout". A stop that has an `ask` ends with that question, and then its answer. The
- * suggestion of a break comes last.
+ * call a timeout". A stop may end with the suggestion of a break.
  */
 export type RouteOverview =
   | { readonly part: 'summary' }
   /** `next` is undefined if the route ends with this stop. */
-  | { readonly part: 'question' | 'answer' | 'break'; readonly stop: RouteStop; readonly next: RouteEntry | undefined }
+  | { readonly part: 'break'; readonly stop: RouteStop; readonly next: RouteEntry | undefined }
 
-/** `typed` is the learner's own answer, once they have begun to type one. It is neither marked nor saved. */
-export type RouteOverviewState = RouteOverview & { readonly route: Route; readonly typed?: string }
+export type RouteOverviewState = RouteOverview & { readonly route: Route }
 
 const MAX_COLUMNS = 78
 
@@ -44,7 +48,7 @@ export const describeStepsToQuiz = (route: Route, context: ScreenContext): strin
   const { entries } = routeListOf(route.id, context)
   const following = entries.slice(entries.findLastIndex(({ kind }) => kind === 'stop'))
   const steps = [
-    ...(route.stops.at(-1)?.ask === undefined ? [] : ['a question']),
+    ...(endsWithQuestion(route.stops.at(-1)) ? ['a question'] : []),
     ...new Set(following.filter(entry => isPractice(entry) && !entry.isDone).map(labelOfEntry)),
     ...(hasClosingScreen(route) ? ['a summary'] : []),
   ]
@@ -63,14 +67,6 @@ const summaryOf = ({ stops }: Route): Words => {
   return oneOf(spaced(heading, stacked(...entries)), spaced(heading, ...entries))
 }
 
-const questionOf = ({ ask = '', advice }: RouteStop, isAnswered: boolean, typed: string | undefined): Words =>
-  spaced(
-    [line('How would you answer?', 'dim')],
-    narrow(wrapped(line(ask, 'strong'))),
-    typed && wrapped(line(typed), line('You: ', 'dim')),
-    narrow(isAnswered ? advice : 'Say or type it in your own words, then press enter to compare.'),
-  )
-
 const breakOf = (route: Route, next: RouteEntry | undefined, context: ScreenContext): Words =>
   narrow(
     spaced(
@@ -80,11 +76,8 @@ const breakOf = (route: Route, next: RouteEntry | undefined, context: ScreenCont
     ),
   )
 
-const wordsOf = (state: RouteOverviewState, context: ScreenContext): Words => {
-  if (state.part === 'summary') return summaryOf(state.route)
-  if (state.part === 'break') return breakOf(state.route, state.next, context)
-  return questionOf(state.stop, state.part === 'answer', state.typed)
-}
+const wordsOf = (state: RouteOverviewState, context: ScreenContext): Words =>
+  state.part === 'summary' ? summaryOf(state.route) : breakOf(state.route, state.next, context)
 
 export const routeOverviewOf = (state: RouteOverviewState, context: ScreenContext): PagedView => {
   const { columns, rows } = bodySizeOf(context.size)

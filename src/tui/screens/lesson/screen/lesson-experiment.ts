@@ -8,6 +8,7 @@ import type { ScreenContext } from '../../../widgets/screen/context.ts'
 import { EXPERIMENT_KEYS } from '../../experiment/experiment-keys.ts'
 import { type ExperimentState, type ExperimentTransition, hasBegun } from '../../experiment/experiment-state.ts'
 import { initialExperimentState } from '../../experiment/opening.ts'
+import type { ExplainState } from '../../explain/explain-state.ts'
 import type { MenuState } from '../../home/menus.ts'
 import type { WhatIfState } from '../../what-if/what-if-state.ts'
 import { ownFaultsOf, whyExperimentIsClosed } from '../fault-keys.ts'
@@ -31,7 +32,10 @@ export type LessonScreenState = LessonState & {
 
 export interface LessonResult extends Omit<LessonScreenTransition, 'state' | 'opens'> {
   readonly state: LessonScreenState
-  readonly opens?: { readonly kind: 'what-if'; readonly state: WhatIfState } | Extract<MenuState, { kind: 'more' }>
+  readonly opens?:
+    | { readonly kind: 'explain'; readonly state: ExplainState }
+    | { readonly kind: 'what-if'; readonly state: WhatIfState }
+    | Extract<MenuState, { kind: 'more' }>
 }
 
 export const pageOf = (state: LessonScreenState): LessonState => state.experiment?.page ?? state

@@ -2,7 +2,7 @@ import { lessonProgress } from '../../../../course/learner/progress.ts'
 import { showsRun } from '../../../../course/lesson/to-remember-page.ts'
 import { currentPageOf, indexOfFirstAnswer, isFirstPage, isLastPage } from '../../../../course/play/page-position.ts'
 import { pictureShowListOf } from '../../../../course/play/prediction-page.ts'
-import { findRoute, stopAt } from '../../../../course/route/route.ts'
+import { endsWithQuestion, findRoute, stopAt } from '../../../../course/route/route.ts'
 import { canPause, replaysOnSpace } from '../../../../engine/player/lab-keys.ts'
 import { isPlaying, showsResult } from '../../../../engine/player/playback-state.ts'
 import { otherPaneOf, type TabDestination, tabKeyDestination } from '../../../stage/tab-cycle.ts'
@@ -55,7 +55,7 @@ const activityAfterLastPage = (state: LessonState, context: ScreenContext): Next
   if (route !== undefined) {
     const stop = stopAt(route, id)
     const next = entryAfterStop(routeListOf(route.id, context), id)
-    if (stop?.ask !== undefined) return { label: 'a question' }
+    if (endsWithQuestion(stop)) return { label: 'a question' }
     return { label: stop && suggestsBreak(stop, next) ? 'a break' : labelOfNextOnRoute(route, next) }
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }

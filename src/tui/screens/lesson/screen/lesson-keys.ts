@@ -1,6 +1,6 @@
 // The keys of a lesson's screen. `PAGE_KEYS`, near the end, is where to start reading.
 
-import { isFullWidthPage } from '../../../../course/lesson/to-remember-page.ts'
+import { isFullWidthPage, isToRememberPage } from '../../../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
 import { restartGame } from '../../../../engine/player/game.ts'
@@ -37,6 +37,7 @@ import {
 } from '../../../widgets/screen/key-table.ts'
 import { EXPERIMENT_KEYS } from '../../experiment/experiment-keys.ts'
 import { isAttack } from '../../experiment/experiment-state.ts'
+import { explaining } from '../../explain/explain-state.ts'
 import { requiredUnlockCode } from '../../workshop/workshop.ts'
 import {
   hasWorkshopFooter,
@@ -278,6 +279,16 @@ const MORE_KEY: Table[number] = {
   }),
 }
 
+/** A lab's own move with this letter comes first. */
+const EXPLAIN_KEY: Table[number] = {
+  keys: ['x'],
+  label: 'explain it in your own words, on a summary',
+  when: state => isToRememberPage(currentPageOf(state)) && state.lesson.cards?.length && !offeredKeyFor(state, 'x'),
+  footer: (_, { workshop }) =>
+    workshop.role === 'alone' && { label: 'explain it yourself', short: 'explain it', priority: 6 },
+  press: state => ({ state, opens: { kind: 'explain', state: explaining(state.lesson.cards!)! } }),
+}
+
 const BREAKING_KEYS: Table = [
   faultKeys(letter => ({
     whyNot: state => whyNoFault(state, letter),
@@ -339,6 +350,7 @@ export const PAGE_KEYS: Table = [
       },
       when(state => !isPageOfQuestions(state), BREAKING_KEYS),
       SKIP_KEY,
+      EXPLAIN_KEY,
     ]),
     {
       ...TAB,

@@ -1,0 +1,39 @@
+cards:
+  - id: acid-or-base
+    question: >-
+      A bank has two sites, and an account must not go below zero. In a partition, what does the ACID way do, and what
+      the BASE way? When is BASE acceptable, and what lies between?
+    points:
+      - "ACID: one transaction checks the real balance, so a site that cannot reach it refuses."
+      - "BASE: each site decides alone, so the rule can break, and the bank compensates later."
+      - That is acceptable only where you can afford the apology.
+      - Escrow gives each site a share of the balance, within which it can safely decide alone.
+    followUps:
+      - question: Each site runs serializable transactions on its own replica. Does that keep the rule?
+        answer: >-
+          No. Each checks only the balance that it knows, so both can pay. Each site is serializable, but the bank as a
+          whole is not.
+      - question: Is the C of ACID the C of CAP?
+        answer: >-
+          No. In ACID it means that a transaction keeps the rules of the data, its invariants. In CAP it means that
+          replicas answer like a single copy.
+
+  - id: isolation
+    name: Isolation levels
+    question: >-
+      Two withdrawals from one account run at once, each in a transaction that reads the balance and writes what is
+      left. What can go wrong, why, and what are two remedies?
+    points:
+      - "Both read the same balance, so one write overwrites the other: a lost update."
+      - A weak isolation level, such as read committed, allows that.
+      - At serializable, the database aborts one if need be, and your code runs it again.
+      - Or each locks the account before it reads, so that the second waits.
+    followUps:
+      - question: What does "serializable" promise?
+        answer: >-
+          The result is as if the transactions had run one after another, in some order. It is rarely the default, and
+          it helps only if all writers use it.
+      - question: You search for bookings of a room, lock what you find, and add one if there are none. Is that safe?
+        answer: >-
+          Not in general. If the search finds nothing, it may lock nothing, so two transactions can both add a booking.
+          Lock the room's own row, or use a unique constraint or serializable isolation.

@@ -1,0 +1,19 @@
+cards:
+  - id: graceful-degradation
+    question: >-
+      A shop's page has ads from one service, and a cart from one of several shards. What should users see if the ads
+      are down, and if one shard is? What is this approach called?
+    points:
+      - The page waits for the ads only until a timeout, and then comes without them.
+      - A missing cart gives an error, because an empty one would be false.
+      - Users whose carts are on other shards notice nothing.
+      - "This is graceful degradation: a failure costs a feature or some users, but not everything."
+    followUps:
+      - question: Does "basically available" mean available in CAP's sense?
+        answer: >-
+          No. CAP demands an answer to every request at a running node. A basically available service may fail some
+          users, and guarantees nothing.
+      - question: Another shard could stand in for the dead one. What is the catch?
+        answer: >-
+          It has none of the old data, so its answers are incomplete. What it accepts has to be handed back later, so
+          this suits only data that can be merged.

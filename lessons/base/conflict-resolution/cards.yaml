@@ -1,0 +1,19 @@
+cards:
+  - id: conflicts
+    question: >-
+      Two regions change the same record during a partition. When is that a conflict? What does last write wins do, what
+      do version vectors do, and what is left to you?
+    points:
+      - Two writes conflict if neither writer had seen the other's.
+      - Last write wins keeps the higher timestamp, and silently drops the other write.
+      - Version vectors count each replica's writes. If each of two is ahead somewhere, they conflict.
+      - They only detect it. Both versions are kept, and somebody has to merge them.
+    followUps:
+      - question: Would perfect clocks make last write wins safe?
+        answer: >-
+          No. They would only decide which of two conflicting writes is lost. A timestamp does not say what its writer
+          had seen.
+      - question: We merge two carts by taking the items of both. What goes wrong?
+        answer: >-
+          An item that one person removed comes back. A CRDT avoids that by merging the changes, removals included. But
+          it still cannot enforce a limit, such as one TV per cart.

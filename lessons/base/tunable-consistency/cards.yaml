@@ -1,0 +1,19 @@
+cards:
+  - id: overlapping-quorums
+    question: >-
+      You have N replicas. What are W and R, how do you choose them so that a read finds the latest write, and why does
+      that work? Which writes does it not cover?
+    points:
+      - A write waits until W replicas have stored it. A read hears from R, and takes the highest version.
+      - Choose R + W > N, such as two and two of three.
+      - The two sets then share a replica, and that has the confirmed write.
+      - "A write without an OK is not covered: one read may see it, and a later one miss it."
+    followUps:
+      - question: So is R + W > N linearizable?
+        answer: >-
+          Not by itself, because reads can go back while a write is incomplete. A read has to store what it found on W
+          replicas before it answers, and a later write has to get a higher version.
+      - question: Why not W = 3 and R = 1, with three replicas?
+        answer: >-
+          That suits data that is rarely written. But every write waits for the slowest replica, and none is confirmed
+          while one is down. With two and two, any one may be down.

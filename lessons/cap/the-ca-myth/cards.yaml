@@ -1,0 +1,18 @@
+cards:
+  - id: cap-theorem
+    question: State the CAP theorem, and show me with two replicas why it is true.
+    points:
+      - If the network can be partitioned, no database can guarantee both linearizability and availability.
+      - Cut the replicas apart for good. To be available, the first has to confirm a write.
+      - The second hears nothing, so to it this looks just as if nobody had written.
+      - Asked to read, it gives the old value (not consistent) or no answer (not available).
+    followUps:
+      - question: >-
+          A vendor says: "We are CA. We just give up the P." What do you ask them?
+        answer: >-
+          What a replica does when it is cut off. Giving up the P prevents no partition, so that replica still has to
+          stop answering or risk being stale.
+      - question: Does every database at least keep one of the two?
+        answer: >-
+          No. A primary that replicates asynchronously, with failover, keeps neither. A failover can lose confirmed
+          writes, and a node that is cut off may refuse requests.

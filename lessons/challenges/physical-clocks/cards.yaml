@@ -1,0 +1,19 @@
+cards:
+  - id: clock-skew
+    question: >-
+      Two machines stamp writes by their own clocks, and the higher timestamp wins. What can go wrong, and why does NTP
+      not cure it? When do two timestamps prove an order?
+    points:
+      - The clocks differ, so an older write can win, and nobody gets an error.
+      - A sync can be off by up to half its round trip, because the two ways may not take equally long.
+      - Between syncs, each clock drifts.
+      - Timestamps prove an order only if they differ by more than both clocks' possible errors together.
+    followUps:
+      - question: >-
+          Each clock knows a bound on its error. How can a write that begins after another's OK be sure to get a higher
+          timestamp?
+        answer: >-
+          By commit wait. A write is stamped with the latest time that it could be, and is shown and confirmed only once
+          that time has certainly passed. The wait is about twice the bound.
+      - question: Clock A is 100 ms ahead of B. A writes, and 50 ms later B overwrites the value. Which write wins?
+        answer: A's, although it is older. Its timestamp is 50 ms higher than that of B's write, which is dropped.

@@ -1,0 +1,19 @@
+cards:
+  - id: administrator
+    question: >-
+      You and a partner must move to a new certificate issuer. Why not agree on a time to swap? What do you do instead,
+      and how do you notice changes that others do not announce?
+    points:
+      - Nobody controls both sides, and calls fail for as long as one is late.
+      - "Let old and new work side by side: trust both, then show the new, then drop the old."
+      - Take each step when you see that the partner is ready, and not by the plan.
+      - Probe from outside, by the customers' route, doing what they do.
+    followUps:
+      - question: Your dashboard shows no errors. How can customers still be unable to buy?
+        answer: >-
+          Somebody in front of you, such as a CDN, may be refusing them. A count of your own errors cannot show requests
+          that never arrive.
+      - question: How does the same method change a field of an API whose clients you do not control?
+        answer: >-
+          Add the new field beside the old, and support both. Remove the old one only when you see that no client uses
+          it. This is expand and contract.

@@ -1,0 +1,19 @@
+cards:
+  - id: bandwidth
+    question: >-
+      During the nightly backup, your database keeps electing new leaders, although no machine fails. Why? Name three
+      things that the backup could do about it.
+    points:
+      - The backup fills the link, so heartbeats wait in the queue behind it.
+      - "It can limit the bytes that await a reply: a window."
+      - It can send evenly at a rate below the link's, which leaves room for bursts.
+      - It can send less, for example by compression.
+    followUps:
+      - question: A link carries 100 MB a second, and a round trip takes 50 ms. How large should the window be?
+        answer: >-
+          About 5 MB: the bandwidth times the round trip. A smaller one leaves the link idle, and a larger one only
+          lengthens the queue.
+      - question: Would a larger buffer in the router help?
+        answer: >-
+          No. It would drop fewer packets, but the heartbeats would wait behind an even longer queue. That is
+          bufferbloat.

@@ -1,0 +1,64 @@
+import { DIGITS } from '../../widgets/key-names.ts'
+import { ENTER, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
+import { byMode, type KeyTable } from '../../widgets/screen/key-table.ts'
+import type { ScreenTransition } from '../../widgets/screen/transition.ts'
+import { atNextFollowUp, type ExplainState, explaining, isTicking } from './explain-state.ts'
+
+type Table = KeyTable<ExplainState>
+
+/** It is no letter, because the learner may still be typing. */
+const FOLLOW_UP_KEY = '>'
+
+const ANSWERING_KEYS: Table = [
+  {
+    ...ENTER,
+    footer: ({ followUp }) => (followUp === null ? 'show the points' : 'show an answer'),
+    press: state => ({ state: { ...state, phase: 'comparing' } }),
+  },
+]
+
+const tick = (state: ExplainState, digit: number): ExplainState => ({
+  ...state,
+  ticked: [...new Set(state.ticked).symmetricDifference(new Set([digit]))],
+})
+
+const labelOfEnter = (state: ExplainState): string => {
+  const [{ points }, next] = state.cards
+  const score = isTicking(state) ? `: ${state.ticked.length} of ${points.length}` : ''
+  return `${next ? 'next card' : 'done'}${score}`
+}
+
+const goOn = (state: ExplainState): ScreenTransition<ExplainState> => {
+  const next = explaining(state.cards.slice(1), state.stop)
+  return next ? { state: next } : leave(state)
+}
+
+const COMPARING_KEYS: Table = [
+  {
+    keys: DIGITS,
+    label: 'tick a point that you made',
+    when: (state, _, digit) => isTicking(state) && Number(digit) <= state.cards[0].points.length,
+    footer: ({ cards: [{ points }] }) => ({
+      key: points.length > 1 ? `1-${points.length}` : '1',
+      label: 'tick',
+      isWayOn: true,
+    }),
+    press: (state, _, digit) => ({ state: tick(state, Number(digit)) }),
+  },
+  { ...ENTER, footer: labelOfEnter, press: goOn },
+  {
+    keys: [FOLLOW_UP_KEY],
+    label: 'a follow-up question',
+    whyNot: state => atNextFollowUp(state) === null && 'This card has no further question.',
+    footer: ({ followUp }) => ({ label: followUp === null ? 'a follow-up' : 'another follow-up', short: 'follow-up' }),
+    press: state => ({ state: atNextFollowUp(state)! }),
+  },
+  // Somebody who pressed enter for a new line is still typing.
+  { keys: ['q'], whyNot: () => 'Your answer is closed. Press enter to go on, or esc to leave.' },
+  idle('Press enter to go on.'),
+]
+
+export const EXPLAIN_KEYS: Table = [
+  byMode(({ phase }: ExplainState) => phase, { answering: ANSWERING_KEYS, comparing: COMPARING_KEYS }),
+  { ...LEAVE, footer: 'not now' },
+]

@@ -1,0 +1,44 @@
+import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
+import { bindKeys } from '../../widgets/screen/key-table.ts'
+import { bodySizeOf } from '../../widgets/screen/layout.ts'
+import { type PagedView, pagedViewOf } from '../../widgets/screen/pager.ts'
+import { Screen } from '../../widgets/screen/screen.tsx'
+import { EXPLAIN_KEYS } from './explain-keys.ts'
+import { type ExplainState, isTicking } from './explain-state.ts'
+import { explainWordsOf } from './explain-words.ts'
+
+/** In characters: about as much as somebody says in a minute. */
+const MAX_ANSWER_LENGTH = 800
+const MAX_COLUMNS = 110
+
+const idOf = ({ cards, followUp, phase }: ExplainState): string => `${cards[0].id} ${followUp} ${phase}`
+
+const viewOf = (state: ExplainState, context: ScreenContext): PagedView => {
+  const { columns, rows } = bodySizeOf(context.size)
+  const room = { columns: Math.min(columns, MAX_COLUMNS), rows }
+  return pagedViewOf({ id: idOf(state) }, explainWordsOf(state, context), room, context.theme)
+}
+
+export const explainDefinition: Define<ExplainState> = (state, context) => ({
+  keys: () => bindKeys(EXPLAIN_KEYS, state, context),
+  field: () =>
+    state.phase === 'answering'
+      ? { text: state.typed, isNumeric: false, maxLength: MAX_ANSWER_LENGTH, withText: typed => ({ ...state, typed }) }
+      : null,
+  ticking: null,
+  paging: { text: () => viewOf(state, context).text },
+  cursor: () =>
+    isTicking(state) ? { id: idOf(state), digits: digitsUpTo(state.cards[0].points.length), marksSeveral: true } : null,
+  viewport: PAGE_VIEWPORT,
+  view: () => (
+    <Screen
+      context={context}
+      title="Explain it"
+      status={state.cards[0].title}
+      paged={viewOf(state, context)}
+      hasHelp={state.phase === 'comparing' || state.typed === ''}
+    />
+  ),
+})
