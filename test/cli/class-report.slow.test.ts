@@ -415,9 +415,9 @@ const lossesAt = (lesson, page, ...tries) => {
 it('names a page at which first tries failed, with the choice that lost and its reason', async () => {
   const atGateway = keys => lossesAt('fallacies/reliable', 'be-the-gateway', keys)
   const { lessons, text } = await reportOn({
-    a: atGateway('2 ! 1 2'),
-    b: atGateway('2 ! 1 1 ! 1 2'),
-    c: atGateway('1 2'),
+    a: atGateway('2 ! 1 enter 2'),
+    b: atGateway('2 ! 1 enter 1'),
+    c: atGateway('1 enter 2'),
   })
   const page = lessons[0].pages.find(({ id }) => id === 'be-the-gateway')
   expect(page.failedFirstTry).toEqual(only('a', 'b'))

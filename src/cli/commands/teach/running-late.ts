@@ -1,5 +1,5 @@
 import { isQuickPage } from '../../../course/lesson/core-pages.ts'
-import type { LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
+import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { PageWithDuration } from '../../../course/workshop/page-times.ts'
 import {
   freeMinutesOf,
@@ -90,13 +90,12 @@ const cutsIn = (activity: ScheduledActivity, { schedule }: WorkshopPlan): readon
   return [saving('do not compare solutions', WORKSHOP_PLANNING_MINUTES.debrief), omit('leave it as homework')]
 }
 
-/** The leader is late once the delay has used up the plan's spare time. */
+/** The leader is late once the delay has used up the plan's spare time, and what can still go after this activity. */
 export const lateNotesFor = (activity: ScheduledActivity, plan: WorkshopPlan): readonly InstructorNote[] => {
   const cuts = cutsIn(activity, plan)
   if (cuts.length === 0) return []
-  const slackBefore = { quiz: plan.spareMinutes, discussion: slackMinutesOf(plan) - activity.minutes }
-  const slack =
-    activity.kind === 'quiz' || activity.kind === 'discussion' ? slackBefore[activity.kind] : slackMinutesOf(plan)
+  const canGo = plan.schedule.filter(other => other.kind === 'discussion' || other === quizInReserveOf(plan))
+  const slack = plan.spareMinutes + totalMinutes(canGo.filter(({ at }) => at > activity.at))
   const opening = `If ${slack === 0 ? '' : `over ${slack} min `}behind`
   const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. Failing that, ${cuts.at(-1)}`
   return [['Late', `${opening}, ${advice}.`]]
