@@ -64,6 +64,11 @@ describe('a machine that the learner operates', () => {
     expect(screenOf(played(openWorker(), '1 enter'))).toMatch(/↻ send the email, as in case 1.*† you crash/s)
   })
 
+  it('does not tell of its own questions in the story of a case', () => {
+    const { story } = played(openWorker(), '3 1').lesson.run
+    expect(story.map(({ text }) => text).join('; ')).toMatch(/^(?!.*not chosen).*You ack/)
+  })
+
   it('folds repeated waits into one step', () => {
     const lab = WORKER_LAB.replace('ack: ack the message }', 'ack: ack the message, wait 100: wait }')
     expect(screenOf(played(openWorker('one-email', undefined, lab), '4'))).toMatch(/↻ wait \(\d+ times\), as before/)

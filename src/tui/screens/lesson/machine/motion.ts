@@ -1,5 +1,6 @@
 // After a choice, the run plays for a moment. Nothing is decided meanwhile, so any key can skip it.
 
+import { sessionOfCase } from '../../../../course/play/machine-run.ts'
 import { memoizeLast } from '../../../../engine/kernel/memoize-last.ts'
 import type { LabSession } from '../../../../engine/lab/session/session.ts'
 import type { Trial } from '../../../../engine/lab/tasks/trial.ts'
@@ -20,7 +21,7 @@ const RESULT_MS = 1100
 
 /** Each stretch between two lines of the story takes the same time, so that a long wait hides no quick exchange. */
 const momentsOf = memoizeLast((trial: Trial, { caseIndex, fromUs }: CaseScene): readonly number[] => {
-  const { story, nowUs } = trial.results[caseIndex]!.session
+  const { story, nowUs } = sessionOfCase(trial, caseIndex)
   const told = [...new Set(story.map(({ atUs }) => atUs))].filter(us => us > fromUs && us < nowUs)
   const every = Math.ceil(told.length / (MAX_STRETCHES - 1))
   return [fromUs, ...told.filter((_, index) => index % every === 0), nowUs]
@@ -56,6 +57,6 @@ export const sessionInMotion = memoizeLast(
     const share = elapsedMs / playMsOf(trial, scene!)
     return share >= 1
       ? null
-      : trial.results[scene!.caseIndex]!.session.seek({ us: Math.floor(timeAt(trial, scene!, share)) })
+      : sessionOfCase(trial, scene!.caseIndex).seek({ us: Math.floor(timeAt(trial, scene!, share)) })
   },
 )
