@@ -6,7 +6,7 @@ import { bundle } from './bundle.mjs'
 
 /**
  * Bundles a TypeScript file as the program is bundled, and calls the `main(arguments)` that it exports. That is for
- * benchmarks, and for scripts that import JSX. Node runs any other script by itself.
+ * benchmarks, the installation, and scripts that import JSX. Node runs any other script by itself.
  */
 export const runTypeScript = async (file, args) => {
   const directory = join('node_modules', '.cache', 'netsplit')

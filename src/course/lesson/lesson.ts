@@ -1,10 +1,23 @@
 import type { LabDefinition } from '../../engine/lab/definition/lab-schema.ts'
+import type { KnobSettings } from '../../engine/lab/language/knob-text.ts'
 import type { QuizQuestion } from '../questions/quiz-question.ts'
 import type { Card } from './card.ts'
 import type { FormerPages } from './former-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
 import type { ToolInLesson } from './tool.ts'
+
+/** The steps that win a goal from its page's opening, and the switches with which they end. */
+export interface WayToGoal {
+  readonly keys: readonly string[]
+  readonly settings: KnobSettings
+}
+
+export interface WorkedPage {
+  /** By the goal's id. */
+  readonly ways: { readonly [goal: string]: WayToGoal | null }
+  readonly whatIfs: readonly { readonly ask: string; readonly answer: string }[]
+}
 
 /** Must be plain JSON, because the build stores it in that form. */
 export interface Lesson extends FrontMatter {
@@ -17,6 +30,8 @@ export interface Lesson extends FrontMatter {
   readonly quiz: readonly QuizQuestion[]
   readonly cards?: readonly Card[]
   readonly tools?: readonly ToolInLesson[]
+  /** What the build has simulated for the leader's notes on a bundled chapter (see `play/worked-pages.ts`). */
+  readonly workedPages?: { readonly [key: string]: WorkedPage }
   /**
    * True for a copy of the lesson that skips pages of the main path, as in a route or a short workshop. Reading an
    * excerpt does not mark the lesson as finished, and does not change the page at which the full lesson resumes.

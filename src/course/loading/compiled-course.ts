@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Brief } from '../../design/briefs/brief-schema.ts'
 import { lookup } from '../../engine/kernel/lookup.ts'
 import { createInMemoryMemoizer } from '../../engine/kernel/memoize.ts'
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
 import type { Case } from '../cases/case.ts'
 import { type CourseIndex, isLessonOrChapter } from '../catalogue/course.ts'
@@ -10,7 +11,7 @@ import type { Course, SandboxLab, TrackQuizzes } from '../catalogue/course-conte
 import { unknownLessonError } from '../catalogue/course-content.ts'
 import type { Exercise } from '../exercises/exercise.ts'
 import type { GlossaryEntry } from '../glossary/glossary.ts'
-import type { Lesson } from '../lesson/lesson.ts'
+import { isChapter, type Lesson } from '../lesson/lesson.ts'
 import type { SelfContainedQuestion } from '../questions/quiz-question.ts'
 
 /** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
@@ -26,6 +27,8 @@ export const COMPILED_COURSE_FILES = {
   former: 'former.json',
   rightOptions: 'right-options.json',
   solvedCases: 'solved-cases.json',
+  /** Only a build for users has it. */
+  workedPages: 'worked-pages.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
@@ -39,11 +42,16 @@ export const openCompiledCourse = (folder: string): Course => {
   const read = (file: string): unknown =>
     memoize([file], '', () => JSON.parse(readFileSync(join(folder, file), 'utf8')))
   const index = read(COMPILED_COURSE_FILES.index) as CourseIndex
+  const withWorkedPages = memoizeWeakly((lesson: Lesson): Lesson => {
+    const file = COMPILED_COURSE_FILES.workedPages
+    if (!isChapter(lesson) || !existsSync(join(folder, file))) return lesson
+    return { ...lesson, workedPages: (read(file) as Record<string, Lesson['workedPages']>)[lesson.id] ?? {} }
+  })
   return {
     index,
     lesson: id => {
       if (!isLessonOrChapter(index, id)) throw unknownLessonError(id, index)
-      return read(COMPILED_COURSE_FILES.lesson(id)) as Lesson
+      return withWorkedPages(read(COMPILED_COURSE_FILES.lesson(id)) as Lesson)
     },
     exercises: () => read(COMPILED_COURSE_FILES.exercises) as readonly Exercise[],
     glossary: () => read(COMPILED_COURSE_FILES.glossary) as readonly GlossaryEntry[],
