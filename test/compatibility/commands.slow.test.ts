@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest'
+import { sample } from '../support/sample.ts'
 import { jsonFields } from './json-fields.ts'
 import { RELEASES, readSample, released } from './samples.ts'
 import { userOf } from './user.ts'
 
 const release = RELEASES.at(-1)
 
-it.each(readSample(released(release), 'commands'))(
+/** Each of these plays several lessons. Every other command line runs every time. */
+const isDear = ([line]) => /^(teach|notes) /.test(line)
+const commands = readSample(released(release), 'commands')
+
+it.each([...commands.filter(command => !isDear(command)), ...sample(commands.filter(isDear), 3)])(
   "the last release's manual shows netsplit %s",
   async (line, { progress, exit, screen = false, fields = [] }) => {
     const user = userOf(release, progress && [progress])

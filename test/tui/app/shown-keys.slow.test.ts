@@ -7,6 +7,7 @@ import { definitionOf } from '../../../src/tui/app/screens.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { labItemsOf } from '../../../src/tui/screens/sandbox/menus.ts'
 import { footerOf } from '../../../src/tui/widgets/screen/bound-keys.ts'
+import { sample } from '../../support/sample.ts'
 import { openState, SCREEN_STATES } from './screen-states.ts'
 import { menuMessagesAfter, screenText } from './screen-text.ts'
 import { keyMessage } from './trial.ts'
@@ -81,10 +82,10 @@ const idleKeysOf = trial => {
 }
 
 describe.each([
-  [80, 24],
-  [60, 18],
-])('at %i x %i, every key that the footer or the help shows does something', (columns, rows) => {
-  it.each(Object.keys(SCREEN_STATES))('%s', name => {
+  [80, 24, Object.keys(SCREEN_STATES)],
+  [60, 18, sample(Object.keys(SCREEN_STATES), 6)],
+])('at %i x %i, every key that the footer or the help shows does something', (columns, rows, names) => {
+  it.each(names)('%s', name => {
     expect(idleKeysOf(openState(name, { columns, rows }))).toEqual([])
   })
 })

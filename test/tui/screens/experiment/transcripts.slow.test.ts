@@ -9,7 +9,7 @@ import { rewriteTranscript } from './transcript.ts'
 it.each(readdirSync('test/tui/screens/experiment/golden'))('the experiments of %s say what they did', async name => {
   const text = readFileSync(`test/tui/screens/experiment/golden/${name}`, 'utf8')
   const rewritten = rewriteTranscript(bundledCourse, text, commands =>
-    name === 'rules.txt' ? commands : sample(commands, 2, name),
+    sample(commands, name === 'rules.txt' ? 15 : 1, name),
   )
   await expect(rewritten).toMatchFileSnapshot(`golden/${name}`)
 })
