@@ -2,14 +2,13 @@
 import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { bundle, bundleInputs, WITH_SOURCE_MAP } from './bundling/bundle.mjs'
 import { compileContent } from './bundling/content.mjs'
 import { BUILD_CACHE, isMadeFrom, makeIfOutdated, markMadeFrom, sourcesOfDist } from './bundling/made-from.mjs'
 import { noticesFor } from './bundling/notices.mjs'
 import { showProgress } from './bundling/progress.mjs'
 
-process.chdir(fileURLToPath(new URL('..', import.meta.url)))
+process.chdir(`${import.meta.dirname}/..`)
 
 /**
  * Heads a bundle with the name under which its code cache is kept: V8 itself compares only the source's length. The

@@ -1,12 +1,11 @@
 // `npm run bench NAME [ARGUMENT ...]`: runs bench/NAME.ts, bundled as the program is.
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { runTypeScript } from '../bundling/run-typescript.mjs'
 
 // Paths in the arguments are relative to the caller's folder, which npm passes on in this variable.
 process.env.INIT_CWD ??= process.cwd()
-process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
+process.chdir(`${import.meta.dirname}/../..`)
 
 const [name, ...args] = process.argv.slice(2)
 const known = readdirSync('bench').filter(file => file.endsWith('.ts'))

@@ -3,10 +3,9 @@
 import { execFileSync, execSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { checkRepository, commitPackage, ReleaseError } from './release-branch.mjs'
 
-process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
+process.chdir(`${import.meta.dirname}/../..`)
 
 const FOLDER = 'release'
 const SHOW_ERRORS_ONLY = { stdio: ['ignore', 'ignore', 'inherit'] }

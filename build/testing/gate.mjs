@@ -7,14 +7,13 @@
 import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { changedFiles } from './changed.mjs'
 import { changedContent, testsOfContent } from './changed-content.mjs'
 import { cpuSeconds } from './cpu-time.mjs'
 import { slowTestsOfPart } from './test-files.mjs'
 import { testsNear } from './tests-near.mjs'
 
-process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
+process.chdir(`${import.meta.dirname}/../..`)
 
 const MAX_LISTED_FAILURES = 10
 const REPORTS = join('node_modules', '.cache', 'netsplit')

@@ -81,8 +81,7 @@ export const createDownloadNameReader = (): DownloadNameReader => {
   const folders = new Map<string, ReadonlyMap<string, DownloadName>>()
   return path => {
     if (!SCHEMES.some(scheme => scheme.test(basename(path)))) return null
-    const names = folders.get(dirname(path)) ?? downloadNamesIn(dirname(path))
-    folders.set(dirname(path), names)
+    const names = folders.getOrInsertComputed(dirname(path), () => downloadNamesIn(dirname(path)))
     return names.get(basename(path)) ?? null
   }
 }

@@ -32,8 +32,7 @@ export const sharedNameErrors = (lab: Lab): readonly LabError[] => {
       const id = renamed ?? ids.findLast(one => lab.displayNames[one]) ?? ids[0]!
       const name = nodeLabelOf(namedForSettings(lab, settings), id)
       const problem = `${ids.find(other => other !== id)} is called "${name}" too, so a learner cannot tell them apart; give each machine its own name.`
-      if (!errors.has(ids.join()))
-        errors.set(ids.join(), new LabError([...(renamed ? path : []), 'called', id], problem))
+      errors.getOrInsertComputed(ids.join(), () => new LabError([...(renamed ? path : []), 'called', id], problem))
     }
   return [...errors.values()]
 }

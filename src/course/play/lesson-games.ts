@@ -22,9 +22,7 @@ export const gameOfPage = (opened: OpenedPage, goal: Goal | undefined): Game => 
   const { startScript, jumpToCondition } = currentPageOf(opened)
   const puzzle = task.kind === 'puzzle' ? task.puzzle : null
   const movesBeginAt = startScript === null || puzzle !== null ? null : jumpToCondition
-  const game = gamesOf(opening).get(goal) ?? { goal, puzzle, controls, opening, movesBeginAt }
-  gamesOf(opening).set(goal, game)
-  return game
+  return gamesOf(opening).getOrInsert(goal, { goal, puzzle, controls, opening, movesBeginAt })
 }
 
 export interface PageGame {

@@ -58,8 +58,7 @@ interface IndexedEntry extends Record<keyof typeof FIELD_BOOSTS, string> {
 const termsByWord = new Map<string, string[]>()
 
 const termsOf = (word: string): string[] => {
-  if (!termsByWord.has(word)) termsByWord.set(word, [...new Set([word, inAmericanSpelling(word), stemOf(word)])])
-  return termsByWord.get(word)!
+  return termsByWord.getOrInsertComputed(word, () => [...new Set([word, inAmericanSpelling(word), stemOf(word)])])
 }
 
 /** A word is indexed beside its stem, so that it is found while it is being typed. */

@@ -86,9 +86,7 @@ export const decliningOf = (stepId: string): string => `declines ${stepId}`
 const traced = new Map<string, AnyProtocol>()
 
 const protocolNamed = (name: string): AnyProtocol => {
-  const protocol = traced.get(name) ?? tracedProtocol(protocolsByName.get(name)?.protocol as AnyProtocol)
-  traced.set(name, protocol)
-  return protocol
+  return traced.getOrInsertComputed(name, () => tracedProtocol(protocolsByName.get(name)?.protocol as AnyProtocol))
 }
 
 const nodeOf = (plan: DesignPlan, machine: Machine, day: DaySetup): NodeSpec => {

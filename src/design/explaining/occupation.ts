@@ -101,6 +101,5 @@ export const occupationOf = (run: DesignRun, machine: Machine, atUs: number): Oc
   if (work.length < MANY_REQUESTS || atUs - lastFreeUsIn(work, atUs) < LONG_QUEUE_US)
     return occupationAt(run, machine, atUs)
   const [samples, sampleUs] = [samplesOf(work), atUs - (atUs % SAMPLING_US)]
-  if (!samples.has(sampleUs)) samples.set(sampleUs, occupationAt(run, machine, sampleUs))
-  return samples.get(sampleUs)!
+  return samples.getOrInsertComputed(sampleUs, () => occupationAt(run, machine, sampleUs))
 }

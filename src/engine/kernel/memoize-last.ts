@@ -16,8 +16,5 @@ export const memoizeLast = <Args extends readonly unknown[], Result>(
 /** Keeps a result for as long as its argument lives. */
 export const memoizeWeakly = <Key extends object, Result>(compute: (key: Key) => Result): ((key: Key) => Result) => {
   const results = new WeakMap<Key, Result>()
-  return key => {
-    if (!results.has(key)) results.set(key, compute(key))
-    return results.get(key) as Result
-  }
+  return key => results.getOrInsertComputed(key, compute)
 }

@@ -13,7 +13,6 @@ export const createInMemoryMemoizer = (): Memoizer => {
   const results = new Map<string, unknown>()
   return <T>(key: readonly string[], _progressMessage: string, compute: () => T): T => {
     const keyText = JSON.stringify(key)
-    if (!results.has(keyText)) results.set(keyText, compute())
-    return results.get(keyText) as T
+    return results.getOrInsertComputed(keyText, () => compute()) as T
   }
 }

@@ -48,9 +48,7 @@ export class WhatIfRuns {
 
   resultOf(change: Change): SharedWork<ListedResult> {
     const key = formatChange(change)
-    const work = this.#results.get(key) ?? new SharedWork(this.#result(change))
-    this.#results.set(key, work)
-    return work
+    return this.#results.getOrInsertComputed(key, () => new SharedWork(this.#result(change)))
   }
 
   *#answer(change: Change, question: WhatIfQuestion | null): Sliced<StagedAnswer> {

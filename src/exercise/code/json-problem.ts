@@ -12,7 +12,7 @@ const nonPlainObjectProblem = (value: object): string | null => {
   if ('toJSON' in value) return null
   if (Symbol.toStringTag in value || Symbol.iterator in value)
     return `a ${Reflect.get(value, Symbol.toStringTag) ?? 'collection'}, which is not JSON; turn it into an array with [...value]`
-  return types.isNativeError(value) ? 'an error, which is not JSON; to refuse, throw machine.refuse(code)' : null
+  return Error.isError(value) ? 'an error, which is not JSON; to refuse, throw machine.refuse(code)' : null
 }
 
 /** `JSON.stringify` would silently mangle most values that are not JSON. `undefined` is accepted as an absent value. */

@@ -1,4 +1,4 @@
-import { inspect, types } from 'node:util'
+import { inspect } from 'node:util'
 import { constants, createContext, runInContext, Script } from 'node:vm'
 import { lookup } from '../../engine/kernel/lookup.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
@@ -166,7 +166,7 @@ export class Realm {
 
   /** The topmost stack frame in a loaded file or, if there is none, `file` without a line. */
   locationOf(error: unknown, file: string): CodeLocation {
-    const [, index, line] = /exercise-file-(\d+):(\d+)/.exec(types.isNativeError(error) ? `${error.stack}` : '') ?? []
+    const [, index, line] = /exercise-file-(\d+):(\d+)/.exec(Error.isError(error) ? `${error.stack}` : '') ?? []
     return { file: this.#files[Number(index)] ?? file, line: line === undefined ? null : Number(line) }
   }
 
@@ -180,7 +180,7 @@ export class Realm {
   }
 
   readonly #onCaught = (error: unknown): void => {
-    if (!this.currentRuntime?.isSolution || !types.isNativeError(error)) return
+    if (!this.currentRuntime?.isSolution || !Error.isError(error)) return
     if (error.name !== 'TypeError' && error.name !== 'ReferenceError') return
     this.monitor.recordCaught(error)
     if (!this.monitor.hasCaughtTooMany) return
@@ -208,6 +208,6 @@ const remedyFor = ({ name, message }: Error): string | null => {
 }
 
 export const describeThrown = (error: unknown): string =>
-  types.isNativeError(error)
+  Error.isError(error)
     ? (remedyFor(error) ?? `The code throws ${nameAndMessageOf(error)}.`)
     : `The code throws ${sanitizeAndTruncate(inspect(error))}.`

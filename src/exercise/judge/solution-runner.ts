@@ -115,8 +115,7 @@ export class SolutionRunner {
   }
 
   coverageOf(seed: number): Coverage {
-    if (!this.#coverageBySeed.has(seed)) this.#coverageBySeed.set(seed, new Coverage())
-    return this.#coverageBySeed.get(seed)!
+    return this.#coverageBySeed.getOrInsertComputed(seed, () => new Coverage())
   }
 
   /**

@@ -50,7 +50,7 @@ const packetBodiesOf = (
   summary: SummaryEntries,
   narrator: ExerciseNarrator,
 ): ReadonlyMap<ExercisePacket | null, RecordedPacketBody> => {
-  const newestFirst = [...entries].reverse()
+  const newestFirst = entries.toReversed()
   const entriesByPriority = [...newestFirst.filter(entry => summary.has(entry)), ...newestFirst]
   const packetBodies = new Map<ExercisePacket | null, RecordedPacketBody>()
   let room = BODY_LIMITS.totalChars

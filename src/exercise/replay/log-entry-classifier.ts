@@ -6,9 +6,7 @@ const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${fro
 
 /** The summary groups faults by object identity, so one phrase must always give the same tag. */
 const internTag = (tagsByPhrase: Map<string, FaultGroupTag>, tag: FaultGroupTag): FaultGroupTag => {
-  const sharedTag = tagsByPhrase.get(tag.verbPhrase) ?? tag
-  tagsByPhrase.set(tag.verbPhrase, sharedTag)
-  return sharedTag
+  return tagsByPhrase.getOrInsert(tag.verbPhrase, tag)
 }
 
 /**

@@ -53,7 +53,7 @@ const toPlaceholder = (text: string, previous: unknown): unknown =>
 /** The properties of a Date, an Error and the like would say little. Null for an ordinary object. */
 const textOfBuiltIn = (value: object): string | null => {
   if (types.isDate(value)) return value.toJSON() ?? 'Invalid Date'
-  if (types.isNativeError(value) || types.isRegExp(value)) return `${value}`.slice(0, MAX_STRING_LENGTH)
+  if (Error.isError(value) || types.isRegExp(value)) return `${value}`.slice(0, MAX_STRING_LENGTH)
   if (types.isTypedArray(value)) return `${value[Symbol.toStringTag]}(${value.length})`
   const tag = Reflect.get(value, Symbol.toStringTag)
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null

@@ -82,7 +82,7 @@ export class VariableInspector {
       return { variables: this.#snapshots.variablesOf(state, before) }
     } catch (error) {
       if (error instanceof InspectProblem) return { problem: error.message }
-      if (!types.isNativeError(error)) return { problem: `${CALLBACK} throws.` }
+      if (!Error.isError(error)) return { problem: `${CALLBACK} throws.` }
       const { line } = realm.locationOf(error, module.file)
       const what = sanitizeAndTruncate(`${error.name}: ${error.message}`, 80).replace(/\.$/, '')
       return { problem: `${CALLBACK} throws ${what}${line === null ? '' : ` (line ${line})`}.` }

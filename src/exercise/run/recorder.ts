@@ -328,9 +328,7 @@ export class ExerciseRecorder {
   #diskOf(machine: string): DiskTracker {
     const durable = (key: string): string | undefined =>
       (this.#world.nodes[machine]?.durableDisk as DiskContents | undefined)?.[prefixedDiskKey(key)]
-    const disk = this.#disks.get(machine) ?? new DiskTracker(this.#snapshots, durable)
-    this.#disks.set(machine, disk)
-    return disk
+    return this.#disks.getOrInsertComputed(machine, () => new DiskTracker(this.#snapshots, durable))
   }
 
   #setState(machine: string, change: Partial<RecordedMachineState>): void {

@@ -337,8 +337,7 @@ export function* findRemedies(
   const owners = new Map<Trial, number>()
   const known = new Map<string, Trial>()
   const intern = (trial: Trial): Trial => {
-    if (!known.has(trial.patch)) known.set(trial.patch, trial)
-    return known.get(trial.patch) as Trial
+    return known.getOrInsert(trial.patch, trial)
   }
   const adopt = (trial: Trial, finding: DesignFinding): Remedy => {
     const [owner, rest] = [owners.get(trial), restOf(review, trial, finding)]

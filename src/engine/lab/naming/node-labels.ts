@@ -37,9 +37,7 @@ const createTable = ({ displayNames, nodes, map }: Lab): NameTable => {
 const tables = new WeakMap<Lab['displayNames'], NameTable>()
 
 const tableOf = (lab: Lab): NameTable => {
-  const table = tables.get(lab.displayNames) ?? createTable(lab)
-  tables.set(lab.displayNames, table)
-  return table
+  return tables.getOrInsertComputed(lab.displayNames, () => createTable(lab))
 }
 
 /** What heads a node's card, row or lane, such as `Alice`, `n1`, `Paris` or `front door`. */

@@ -192,9 +192,7 @@ const diffSpecs = (before: SimSpec, after: SimSpec): readonly SimAction[] => {
       if (changed.length === 0) continue
       const set = Object.fromEntries(changed.map(name => [name, updated[name]])) as Partial<LinkSpec>
       const key = JSON.stringify(set)
-      const group = changes.get(key) ?? { links: [], set }
-      group.links.push([a, b])
-      changes.set(key, group)
+      changes.getOrInsert(key, { links: [], set }).links.push([a, b])
     }
   }
   return [...actions, ...[...changes.values()].map(({ links, set }): SimAction => ({ act: 'link', links, set }))]

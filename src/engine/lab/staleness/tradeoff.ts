@@ -121,9 +121,6 @@ export const estimateTradeoffChartPoints = (lab: Lab, settings: KnobSettings): r
   const { tradeoffChart } = lab
   if (tradeoffChart === null) return []
   const cacheKey = JSON.stringify(Object.entries(settings).filter(([name]) => name !== tradeoffChart.knob.name))
-  const labCache = pointsCache.get(lab) ?? new Map<string, readonly TradeoffChartPoint[]>()
-  pointsCache.set(lab, labCache)
-  const points = labCache.get(cacheKey) ?? pointsOf(lab, tradeoffChart, settings)
-  labCache.set(cacheKey, points)
-  return points
+  const labCache = pointsCache.getOrInsertComputed(lab, () => new Map<string, readonly TradeoffChartPoint[]>())
+  return labCache.getOrInsertComputed(cacheKey, () => pointsOf(lab, tradeoffChart, settings))
 }

@@ -41,9 +41,7 @@ type LatencyTables = { readonly [leg in keyof WarsLatencies]: SamplingTable }
 const samplingTablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
   const tables = new Map<DurationDistributionMs, SamplingTable>()
   const tableOf = (distribution: DurationDistributionMs): SamplingTable => {
-    const table = tables.get(distribution) ?? createSamplingTable(distribution)
-    tables.set(distribution, table)
-    return table
+    return tables.getOrInsertComputed(distribution, () => createSamplingTable(distribution))
   }
   return replicas.map(({ write, acknowledgement, read, response }) => ({
     write: tableOf(write),

@@ -45,11 +45,7 @@ class MoveExplorer {
   constructor(game: Game, solution: readonly string[]) {
     const positions = new Map<string, StageRun>()
     this.#search = new Search(game, {
-      merge: run => {
-        const fingerprint = fingerprintOf(game, run)
-        if (!positions.has(fingerprint)) positions.set(fingerprint, run)
-        return positions.get(fingerprint)!
-      },
+      merge: run => positions.getOrInsert(fingerprintOf(game, run), run),
     })
     this.#game = game
     this.#solution = solution

@@ -1,4 +1,4 @@
-import { formatWithOptions, inspect, types } from 'node:util'
+import { formatWithOptions, inspect } from 'node:util'
 import type { Data, Machine, World } from '../../../../lessons/exercises/netsplit.d.ts'
 import type { SeededRandom } from '../../../engine/sim/seeded-random.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
@@ -21,7 +21,7 @@ const FORMAT_OPTIONS = { customInspect: false }
  * `toString` that throws or has side effects would make the two runs differ.
  */
 const formatConsoleArguments = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
-  const errorToNameAndMessage = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
+  const errorToNameAndMessage = (value: unknown): unknown => (Error.isError(value) ? `${value}` : value)
   const formatted = monitor.withCodeBlocked(() =>
     formatWithOptions(FORMAT_OPTIONS, ...values.map(errorToNameAndMessage)),
   )

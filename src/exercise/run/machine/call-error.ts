@@ -1,4 +1,3 @@
-import { types } from 'node:util'
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
 import { type CodeErrorInfo, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { describeThrown, type Realm } from '../../code/realm.ts'
@@ -26,11 +25,11 @@ export const createCallError = (realm: Realm, code: string, details: unknown, re
 
 /** The errors inside an AggregateError, which `Promise.any` throws. Empty for any other error. */
 const wrappedErrorsOf = (error: unknown): unknown[] =>
-  types.isNativeError(error) && 'errors' in error && Array.isArray(error.errors) ? error.errors : []
+  Error.isError(error) && 'errors' in error && Array.isArray(error.errors) ? error.errors : []
 
 /** Undefined unless `error` is a call error, or comes from `Promise.any` and wraps only call errors. */
 export const callErrorReportOf = (error: unknown): CallErrorReport | undefined => {
-  if (!types.isNativeError(error)) return undefined
+  if (!Error.isError(error)) return undefined
   const wrapped = wrappedErrorsOf(error)
   const wrapsOnlyCallErrors = wrapped.length > 0 && wrapped.every(callErrorReportOf)
   return reports.get(error) ?? (wrapsOnlyCallErrors ? callErrorReportOf(wrapped[0]) : undefined)

@@ -190,8 +190,7 @@ export const layOutLinks = (
     const { placed, wirer } = routeWithRetries(inRoutingOrder(fixed, placement, walls), () => newWirer(walls))
     return placeOnWires(links, [...placed, ...added.map(wirer.route)], wirer)
   }
-  const cache = caches.get(placement) ?? createKeyedCache<PlacedLinks>()
-  caches.set(placement, cache)
+  const cache = caches.getOrInsertComputed(placement, () => createKeyedCache<PlacedLinks>())
   return cache(JSON.stringify([links, fixed, added, view.wiring.partitions, wall?.box, textBoxes]), () => {
     let placed = routeAround(plannedWallsOf(view, placement))
     if (wall !== null && placed.some(link => runsThroughWall(link, wall))) placed = routeAround([wall])

@@ -26,9 +26,8 @@ const cellsOf = memoizeLast((links: PlacedLinks): ReadonlyMap<number, LineCell> 
   const cells = new Map<number, LineCell>()
   for (const [linkId, placedLink] of links)
     for (const [index, point] of placedLink.path.slice(1, -1).entries()) {
-      const cell = cells.get(cellKey(point)) ?? { ...point, linksThrough: [] }
+      const cell = cells.getOrInsert(cellKey(point), { ...point, linksThrough: [] })
       cell.linksThrough.push({ linkId, placedLink, directionMask: directionMaskAt(placedLink.path, index + 1) })
-      cells.set(cellKey(point), cell)
     }
   return cells
 })

@@ -272,8 +272,7 @@ const fullGridPanel = (shape: GridShape): Panel => {
   // Layouts are cached by width, because the stage asks for the height range several times before it draws.
   const layouts = new Map<number, GridLayout>()
   const layoutFor = (width: number, height: number): GridLayout => {
-    const full = layouts.get(width) ?? layOutGrid(shape, width)
-    layouts.set(width, full)
+    const full = layouts.getOrInsertComputed(width, () => layOutGrid(shape, width))
     if (heightOf(shape, full, width) <= height) return full
     const squeezed = layOutGrid(withInlineDetails(shape), width)
     return bodyHeight(squeezed) < bodyHeight(full) ? squeezed : full
