@@ -5,8 +5,11 @@ import { sectionsOf } from '../../../../src/tui/screens/experiment/experiment-wo
 import { phaseOf } from '../../../../src/tui/screens/experiment/playing.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Choices } from '../../../support/choices.ts'
-import { sweepSize } from '../../../support/sample.ts'
+import { sweepSize, sweepsAreWhole } from '../../../support/sample.ts'
 import { chooseRow, playExperiment, playToStop, transcribe } from './transcript.ts'
+
+/** For a page with a crowd, whose experiment takes seconds. */
+const itInWholeSweep = it.runIf(sweepsAreWhole)
 
 const say = command => transcribe(bundledCourse, command).join('\n')
 
@@ -91,7 +94,7 @@ describe('a line of the story', () => {
     expect(say('fallacies/behind-the-firewall your-turn k enter e')).toContain("▸ You set the website's clock ahead")
   })
 
-  it("puts a cache's misses before what came of them", () => {
+  itInWholeSweep("puts a cache's misses before what came of them", () => {
     const words = say('scaling/caching how-long-a-ttl k home [the database]')
     expect(words).toMatch(/Kill the database\n· The cache asks the database \d+ times/)
   })
@@ -110,7 +113,7 @@ describe('"heal everything"', () => {
   it.each([
     ['challenges/containing-failure beat-the-breaker p down down down down enter ! h enter', 'repair reviews'],
     ['challenges/physical-clocks a-clock-that-runs-fast p down down enter a h enter', "set West's clock right"],
-    ['fallacies/topology ask-for-the-name p down enter space h enter', 'restart South'],
+    ...(sweepsAreWhole ? [['fallacies/topology ask-for-the-name p down enter space h enter', 'restart South']] : []),
   ])("names the story's own fault that it repairs: %s", (command, repair) => {
     expect(say(command)).toContain(`Heal everything\n  You heal the network and ${repair}.`)
   })
@@ -170,7 +173,7 @@ describe('a list of cuts', () => {
 })
 
 describe('a label', () => {
-  it("marks a failed order in its kitchen's row, whichever message was lost", () => {
+  itInWholeSweep("marks a failed order in its kitchen's row, whichever message was lost", () => {
     expect(say('fallacies/topology a-list-that-keeps-itself d down enter space +picture')).toMatch(/\| West +✓+✗/)
   })
 
@@ -198,7 +201,7 @@ it('a machine that is cut off takes its program with it', () => {
 })
 
 describe('advice', () => {
-  it('does not offer to heal a dropped answer', () => {
+  itInWholeSweep('does not offer to heal a dropped answer', () => {
     expect(say('cap/availability cap-has-no-clock d down enter w')).toContain('Neither waiting nor healing')
   })
 
