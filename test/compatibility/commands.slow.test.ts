@@ -6,8 +6,8 @@ import { userOf } from './user.ts'
 
 const release = RELEASES.at(-1)
 
-/** Each of these plays several lessons. Every other command line runs every time. */
-const isDear = ([line]) => /^(teach|notes) /.test(line)
+/** These simulate for seconds. Every other command line runs every time, and so does any that prints JSON. */
+const isDear = ([line, { fields }]) => !fields && /^(teach|notes|sweep) |--sheet/.test(line)
 const commands = readSample(released(release), 'commands')
 
 it.each([...commands.filter(command => !isDear(command)), ...sample(commands.filter(isDear), 3)])(
