@@ -103,9 +103,9 @@ describe('progress show', () => {
     expect(achievements).toContainEqual(expect.objectContaining({ id: 'incidents', done: 1, total: null }))
     expect(new Set(mistakes.map(({ kind }) => kind))).toEqual(new Set(['question', 'prediction', 'generated']))
     for (const { page } of mistakes) expect(out).toContain(`netsplit learn ${page.lesson} --page ${page.id}\n`)
-    const earned = ideas.filter(({ state }) => state === 'earned')
-    expect(out).toContain(`* ${earned.length} earned`)
-    for (const { name } of earned) expect(out).toContain(`* ${name}`)
+    const met = ideas.filter(({ state }) => state === 'met')
+    expect(out).toContain(`Progress: ${met.length} met`)
+    for (const { name, isDue } of met) expect(out).toContain(`o ${name}${isDue ? ' (due)' : ''}`)
     expect(out).toMatch(/You predicted: .*What happened: /s)
     expect(out).toMatch(/You believed: .*In fact: /s)
   })
@@ -120,7 +120,7 @@ describe('progress show', () => {
     )
     const { out } = await netsplit(['progress'], at(directory))
     expect(out).toMatch(
-      /^Progress: (\d+) ideas\n-+\n✗ \1 to put right\n.*Start here.*What next.*\n(\d+) to review tomorrow: netsplit review\n\nAdd --all for the \2 mistakes/s,
+      /^Progress\n-+\nStart here.*What next.*\nThe next review is tomorrow: netsplit review\n\nAdd --all for your \d+ mistakes/s,
     )
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(40)
   })
@@ -157,7 +157,7 @@ describe('progress show', () => {
   test('writes nothing, not even a folder', async () => {
     const directory = join(freshHome(), 'never')
     const { out } = await netsplit(['progress'], at(directory))
-    expect(out).toMatch(/^Progress: (\d+) ideas\n-+\n· \1 unseen\n/)
+    expect(out).toMatch(/^Progress\n-+\nStart here: \d+ min left\n/)
     expect(existsSync(directory)).toBe(false)
   })
 

@@ -10,7 +10,7 @@ import { currentPageOf } from '../../src/course/play/page-position.ts'
 import { latestQuizScore } from '../../src/course/quiz/latest-quiz.ts'
 import { findTopic } from '../../src/course/quiz/quiz-topic.ts'
 import { currentOrNextQuizRound } from '../../src/course/quiz/round.ts'
-import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
+import { standingOf } from '../../src/course/rounds/standing.ts'
 import { findRoute, pagesOfRoute } from '../../src/course/route/route.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { sampled } from '../support/course-sample.ts'
@@ -38,7 +38,8 @@ const second = {
   finished: ['fallacies/latency', 'fallacies/topology', 'pacelc/four-quadrants', 'start/one-click'],
   position: 'fallacies/topology',
   left: 'start/why-distribute',
-  inReview: 9,
+  // A ninth was put right at the time.
+  inReview: 8,
 }
 // eeb9ce3 converts a progress.json by copying each event to a line of the journal.
 const converted = first.events.map(event => `${JSON.stringify(event)}\n`).join('')
@@ -66,7 +67,7 @@ describe.each([
   it('is understood, and its mistakes come back in the review', () => {
     const progress = progressOf(events)
     expect(progress.unsupportedEventCount).toBe(0)
-    expect(reviewScheduleOf(bundledCourse.index, progress).length).toBeGreaterThanOrEqual(inReview)
+    expect(standingOf(bundledCourse.index, progress).mistakes.length).toBeGreaterThanOrEqual(inReview)
   })
 
   it('reopens at the first unread page, and loses no event when more is saved', async () => {
@@ -263,8 +264,8 @@ describe('an event of f186573', () => {
   })
 
   it('follows a question into the lesson that was split off', () => {
-    const schedule = reviewScheduleOf(bundledCourse.index, progressOf([answered('fallacies/secure', 'words')]))
-    expect(schedule).toMatchObject([{ ownerId: 'fallacies/behind-the-firewall', questionId: 'words' }])
+    const { mistakes } = standingOf(bundledCourse.index, progressOf([answered('fallacies/secure', 'words')]))
+    expect(mistakes).toMatchObject([{ owner: 'fallacies/behind-the-firewall', id: 'words' }])
   })
 
   it('keeps its mark but drops the chosen option if the options of its question have changed', () => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { resolveChosenCourse } from '../../src/course/loading/resolve-chosen-course.ts'
 import { progressOfJournal } from '../../src/course/migrations/progress/convert-journal.ts'
 import { allMissesOf } from '../../src/course/review/misses.ts'
-import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
+import { standingOf } from '../../src/course/rounds/standing.ts'
 import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { loadMistakes, loadQuestion, loadTrackRecap } from '../../src/tui/app/effects/load-question.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -40,7 +40,7 @@ describe.each(sampled.releases(journals, ([, release]) => release))(
     })
 
     it('can be reviewed and looked back on', () => {
-      for (const { ownerId, questionId } of reviewScheduleOf(bundledCourse.index, progress))
+      for (const { owner: ownerId, id: questionId } of standingOf(bundledCourse.index, progress).mistakes)
         expect(loadQuestion(bundledCourse, { kind: 'hand-written', ownerId, questionId }).id).toBe(questionId)
       for (const track of bundledCourse.index.tracks)
         expect(loadTrackRecap(bundledCourse, { track, progress, next: null }).type).toBe('track-recap-ready')
@@ -105,13 +105,13 @@ describe("a teacher's lesson of 094f188b whose first question is retired", () =>
 
   it('the screen of progress and the recap show the old answer, and count it', () => {
     const progress = openProgress(course, progressOf(events), { columns: 60, rows: 40 })
-    expect(screen(progress)).toMatch(/›✗ The old price .*1 mistake to put right/)
-    for (const trial of [progress.press('enter'), learner().choose('track-recap cafe')])
+    expect(screen(progress.press('enter'))).toMatch(/› ○ The old price .*1 mistake to look at/)
+    for (const trial of [progress.press('m'), learner().choose('track-recap cafe')])
       expect(screen(trial)).toContain(old.options[choice].say)
   })
 
   it('the review asks it, so that the mistake can be put right', () => {
-    expect(screen(learner().choose('review'))).toContain(old.stem)
+    expect(screen(learner().choose('review').press('enter'))).toContain(old.stem)
   })
 
   it("the lesson's page counts only the question that is asked", () => {

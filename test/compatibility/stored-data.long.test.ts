@@ -83,9 +83,11 @@ const { ideaFor } = readSuccessorTable('archive', bundledCourse.index)
 it.each(samplesOf('ideas'))('the journal %s keeps the ideas that %s showed', async (path, _release, before) => {
   const [release, file] = path.split('/')
   const { ideas } = JSON.parse((await userOf(release, [file]).runInProcess('progress --json')).stdout)
-  const idsOf = (...states) => ideas.filter(({ state }) => states.includes(state)).map(({ id }) => id)
-  expect(idsOf('earned')).toEqual(expect.arrayContaining(before.earned.map(ideaFor)))
-  expect(idsOf('met', 'earned')).toEqual(expect.arrayContaining(before.met.map(ideaFor)))
+  const met = ideas.filter(({ state }) => state !== 'unseen')
+  expect(met.flatMap(({ id, solved }) => (solved > 0 ? id : []))).toEqual(
+    expect.arrayContaining(before.earned.map(ideaFor)),
+  )
+  expect(met.map(({ id }) => id)).toEqual(expect.arrayContaining(before.met.map(ideaFor)))
 })
 
 it.each(samplesOf('own-labs'))('%s of %s builds on the lab that it did', async (file, release, { code, history }) => {

@@ -5,6 +5,7 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import { knowledgeOf } from '../../src/course/ideas/knowledge.ts'
 import { countPagesOfSubject } from '../../src/course/learner/pages-read.ts'
 import { findTopic } from '../../src/course/quiz/quiz-topic.ts'
+import { standingOf } from '../../src/course/rounds/standing.ts'
 import { searchOf } from '../../src/course/search/course-search.ts'
 import { folderWith } from '../cli/folder-with.ts'
 import { netsplit } from '../cli/session.ts'
@@ -99,7 +100,7 @@ describe('a chapter', () => {
     trial.press(`${trial.lesson.task.order.indexOf(1) + 1}`).play()
     const { progress } = trial.model
     expect(knowledgeOf(course.index, progress).openMisses.map(({ ref }) => ref.ownerId)).toEqual(['shop/sold-twice'])
-    expect(trial.model.schedule).toHaveLength(1)
+    expect(standingOf(course.index, progress).mistakes).toHaveLength(1)
   })
 
   it('is found by the search, below a lesson', () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { statusOfRoute } from '../../src/course/learner/route-progress.ts'
 import { resolveChosenCourse } from '../../src/course/loading/resolve-chosen-course.ts'
-import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
+import { standingOf } from '../../src/course/rounds/standing.ts'
 import { homeEntries } from '../../src/tui/screens/home/home-entries.ts'
 import { menuValueOf } from '../../src/tui/widgets/screen/menu-value.ts'
 import { netsplit } from '../cli/session.ts'
@@ -62,7 +62,7 @@ describe('a lesson without a quiz', () => {
   it('is finished after its last page, and its wrong prediction comes back in the review', () => {
     const { model } = playWithWrongPrediction()
     expect(model.progress.lessons.get(ID).status).toBe('finished')
-    expect(reviewScheduleOf(model.course, model.progress)).toMatchObject([{ questionId: 'prediction:no-fault' }])
+    expect(standingOf(model.course, model.progress).mistakes).toMatchObject([{ id: 'prediction:no-fault' }])
   })
 
   it('counts as finished in the class report', async () => {

@@ -9,6 +9,7 @@ import { findFile } from '../../files/list-files.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
 import type { TrackQuestion } from '../catalogue/course-content.ts'
 import { listedChapterIds, listedLessonIds } from '../catalogue/course-file.ts'
+import { validateNeedsOfQuestions } from '../catalogue/validate-ideas.ts'
 import { readExercises } from '../exercises/read-exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LabFile } from '../lesson/lesson-files.ts'
@@ -29,7 +30,7 @@ import { caseErrors } from './check-case.ts'
 import { errorsOfAnyLab } from './check-lesson.ts'
 import { routeErrors } from './check-route.ts'
 import { type CourseCheckContext, type CoursePart, coursePart } from './course-part.ts'
-import { lessonPart, readPages } from './lesson-part.ts'
+import { lessonPart, readIdeas, readPages } from './lesson-part.ts'
 import { repeatedQuizOptionErrors } from './repeated-options.ts'
 import { labWarnings } from './warnings/content-warnings.ts'
 
@@ -89,8 +90,10 @@ const wholeCourseParts = (folder: string, context: CourseCheckContext): readonly
   const course = readCourseFile(folder)
   const shared = readCourseWideContent(folder, context.bundled)
   const quizzes = readTrackQuizzes(folder, course, shared, context.labEvaluator)
-  for (const [track, questions] of Object.entries(quizzes))
+  for (const [track, questions] of Object.entries(quizzes)) {
     validateExplainingPages(join(folder, track), track, questions, id => readPages(folder, id, context.bundled))
+    validateNeedsOfQuestions(join(folder, track), questions, id => readIdeas(folder, id, context.bundled))
+  }
   const lessons = [...listedLessonIds(course), ...listedChapterIds(course)].map(id =>
     lessonPart({ id, folder: join(folder, id), course, shared }, context),
   )

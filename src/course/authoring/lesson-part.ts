@@ -6,7 +6,7 @@ import { findFile } from '../../files/list-files.ts'
 import { readContentFile } from '../../files/read-content-file.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import type { CourseDefinition } from '../catalogue/course-file.ts'
-import { type IdeaFinder, validateIdeasOfOtherLessons } from '../catalogue/validate-ideas.ts'
+import { type IdeaFinder, validateIdeasOfOtherLessons, validateNeedsOfQuestions } from '../catalogue/validate-ideas.ts'
 import type { PagesOfLesson } from '../lesson/former-pages.ts'
 import { parseFrontMatter, splitFrontMatter } from '../lesson/front-matter.ts'
 import { ideasTaughtIn } from '../lesson/ideas.ts'
@@ -32,6 +32,7 @@ import {
 } from './course-part.ts'
 import { verdictErrors } from './prove-lesson.ts'
 import { lessonWarnings, resultWarnings } from './warnings/content-warnings.ts'
+import { ideasWithoutItemWarnings } from './warnings/ideas-without-item.ts'
 
 export interface LessonInCourse {
   readonly id: string
@@ -52,7 +53,7 @@ export const readPages = (courseFolder: string, id: string, bundled: Course | un
 }
 
 /** Reads only `lesson.md` too. */
-const readIdeas = (courseFolder: string, id: string, bundled: Course | undefined): ReturnType<IdeaFinder> => {
+export const readIdeas = (courseFolder: string, id: string, bundled: Course | undefined): ReturnType<IdeaFinder> => {
   const folder = join(courseFolder, id)
   if (!existsSync(folder) || !findFile(folder, 'lesson.md')) {
     const lesson = bundledLessonOf(bundled, id)
@@ -70,15 +71,14 @@ const referenceErrors = (
   { bundled }: CourseCheckContext,
 ): readonly ContentError[] => {
   const pagesOf = (other: string) => (other === id ? lesson : readPages(join(folder, '..', '..'), other, bundled))
+  const ideasOf: IdeaFinder = other => readIdeas(join(folder, '..', '..'), other, bundled)
   return errorsThrownBy(
     () => validateLessonReferences(lesson, files, shared),
     () => course && validateChapter(lesson, files, course),
     () => validateTrackQuizPages(lesson, join(folder, '..')),
     () => validateExplainingPages(folder, id, lesson.quiz, pagesOf),
-    () =>
-      validateIdeasOfOtherLessons(lesson, files.lesson.file, other =>
-        readIdeas(join(folder, '..', '..'), other, bundled),
-      ),
+    () => validateIdeasOfOtherLessons(lesson, files.lesson.file, ideasOf),
+    () => validateNeedsOfQuestions(folder, lesson.quiz, ideasOf),
   )
 }
 
@@ -113,6 +113,7 @@ const checkLessonInCourse = (subject: LessonInCourse, context: CourseCheckContex
     warnings: [
       ...(isWarning ? unproved : []),
       ...lessonWarnings(lesson, files, shared.glossary),
+      ...ideasWithoutItemWarnings(lesson, files.lesson.file),
       ...(errors.length === 0 ? playWarnings(lesson, files, context) : []),
     ],
   }

@@ -6,6 +6,7 @@ import { predictionQuestionId } from '../questions/prediction-question-id.ts'
 import type { CaseEntry, QuizQuestion } from '../questions/quiz-question.ts'
 import type { TeachingPage, TeachingPageByQuestion, TrackQuizSummary } from './course.ts'
 import { traitsByQuestionOf } from './question-traits.ts'
+import { itemsOfQuestions } from './review-items.ts'
 
 /** A track's question names its page as `LESSON/PAGE`. Undefined if it names no page of `lesson`. */
 export const pageIdOfTrackQuestion = ({ page }: Pick<QuizQuestion, 'page'>, lesson: Lesson): string | undefined => {
@@ -48,6 +49,7 @@ export const summariseTrackQuiz = (
   })
   return {
     questionIds: questions.map(({ id }) => id),
+    items: itemsOfQuestions(questions),
     traitsByQuestion: traitsByQuestionOf(
       questions,
       lessons.map(({ title }) => title),

@@ -1,6 +1,7 @@
 import { formatSuggestion } from '../../engine/kernel/suggestion.ts'
 import { ContentError } from '../../files/content-error.ts'
-import type { YamlFile } from '../../files/yaml-file.ts'
+import { readContentFile } from '../../files/read-content-file.ts'
+import { parseYamlFile, type YamlFile } from '../../files/yaml-file.ts'
 import {
   goalsOf,
   type IdeaDefinition,
@@ -12,6 +13,7 @@ import {
 } from '../lesson/ideas.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath } from '../lesson/main-path.ts'
+import type { QuizQuestion } from '../questions/quiz-question.ts'
 import { teachingPagesOf } from './question-pages.ts'
 
 const validateDefinitions = ({ ideas = [], pages }: Lesson, frontMatter: YamlFile): void => {
@@ -44,7 +46,7 @@ export const validateIdeas = (lesson: Lesson, frontMatter: YamlFile): void => {
   for (const page of lesson.pages.filter(({ ideas }) => ideas === undefined)) {
     const errorAt = (sentence: string) => new ContentError({ file, line: page.line }, sentence)
     if (goalsOf(page).length > 0)
-      throw errorAt(`say which idea is earned by winning this page; ${example}, or "idea: none" for a warm-up`)
+      throw errorAt(`say which idea this page's task is about; ${example}, or "idea: none" for a warm-up`)
     if (withQuestions.includes(page.id) && ideaOfQuestionsOn(page.id, summary) === undefined)
       throw errorAt(`a question or a prediction belongs to this page, so say which idea it is about; ${example}`)
   }
@@ -66,9 +68,24 @@ export const describeBrokenIdeaPath = (path: string, ideasOf: IdeaFinder): strin
 
 /** Throws ContentError if a page names an idea that another lesson lacks. */
 export const validateIdeasOfOtherLessons = ({ pages }: Lesson, file: string, ideasOf: IdeaFinder): void => {
-  for (const { names, line } of pages.flatMap(({ ideas }) => ideas ?? []))
+  for (const { names, line } of pages.flatMap(({ ideas, needs }) => [ideas ?? [], needs ?? []].flat()))
     for (const path of names.filter(isPathOfIdea)) {
       const problem = describeBrokenIdeaPath(path, ideasOf)
       if (problem !== null) throw new ContentError({ file, line }, problem)
+    }
+}
+
+/** `folder` holds the `quiz.yaml` with these questions. Throws ContentError if one needs an idea that no lesson has. */
+export const validateNeedsOfQuestions = (
+  folder: string,
+  questions: readonly Pick<QuizQuestion, 'needs'>[],
+  ideasOf: IdeaFinder,
+): void => {
+  for (const [at, { needs = [] }] of questions.entries())
+    for (const path of needs) {
+      const problem = describeBrokenIdeaPath(path, ideasOf)
+      if (problem === null) continue
+      const { file, text } = readContentFile(folder, 'quiz.yaml')
+      throw new ContentError(parseYamlFile(file, text).locate(['items', at, 'needs']), problem)
     }
 }

@@ -13,6 +13,17 @@ export type FailedTry = {
   readonly settings?: Readonly<Record<string, string>>
 }
 
+/**
+ * How an item of the review went.
+ * - `right`: answered rightly, or won at a machine, at the first try.
+ * - `won`: a page was won after a failed try or a tip, or it can be won by trying one thing after another.
+ * - `tried`: a page had a failed try or a tip, and is still open.
+ * - `shown`: the last tip has given a page's solution away.
+ */
+const OUTCOMES = ['right', 'guessed', 'wrong', 'won', 'tried', 'shown', 'skipped'] as const
+
+export type ItemOutcome = (typeof OUTCOMES)[number]
+
 /** Journals store these field names, so none can change. */
 export type NewProgressEvent =
   | {
@@ -114,6 +125,18 @@ export type NewProgressEvent =
   | { readonly kind: 'page-read'; readonly lesson: string; readonly page: string }
   | { readonly kind: 'lesson-finished'; readonly lesson: string }
   | { readonly kind: 'reflected'; readonly lesson: string; readonly text: string }
+  /** An item of the review has an outcome. A page may get another, as when it is won after a failed try. */
+  | {
+      readonly kind: 'reviewed'
+      /** As an answer's `lesson`. `item` is a question's id, `goal:ID` for a page, or `generated`. */
+      readonly owner: string
+      readonly item: string
+      readonly outcome: ItemOutcome
+      /** Set if the learner had seen its answer that week, or had been in its lesson that day. */
+      readonly isPractice?: boolean
+      /** Set if it came back because the learner had once got it wrong, or guessed it. */
+      readonly isMistake?: boolean
+    }
   /** The learner has made a route their plan. Null stands for the whole course. */
   | { readonly kind: 'route-chosen'; readonly route: string | null }
   /** The page that the learner has opened. The latest such event says where to resume. */
@@ -240,6 +263,13 @@ const FIELD_CHECKS: ChecksByKind = {
   'page-read': { lesson: isText, page: isText },
   'lesson-finished': { lesson: isText },
   reflected: { lesson: isText, text: isText },
+  reviewed: {
+    owner: isText,
+    item: isText,
+    outcome: value => OUTCOMES.some(outcome => outcome === value),
+    isPractice: optional(isBoolean),
+    isMistake: optional(isBoolean),
+  },
   'route-chosen': { route: value => value === null || isText(value) },
   position: {
     lesson: isText,

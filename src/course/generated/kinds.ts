@@ -25,6 +25,8 @@ export const GENERATED_QUESTION_KINDS = [
       'One write and one read race across three distant replicas. Add up the delays, and a run checks your answer.',
     similarQuestion: { ownerId: 'base/tunable-consistency', questionId: 'which-numbers' },
     explainedIn: 'none',
+    // Its delays are a table of n1, n2 and n3, without a picture.
+    isLeftOutOfReview: true,
   },
   {
     name: 'what-survives',

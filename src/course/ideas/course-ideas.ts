@@ -7,9 +7,12 @@ import {
   questionSetOf,
   traitsOf,
 } from '../catalogue/course.ts'
+import { itemIdOfGoal } from '../catalogue/review-items.ts'
 import type { AskedAs } from '../events/progress-event.ts'
+import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
+import type { ReviewEvent } from '../learner/progress.ts'
 import { type IdeaPage, ideaOfQuestionsOn, pathOfIdea, pathsOfIdeas } from '../lesson/ideas.ts'
-import type { QuestionRef } from '../quiz/quiz-topic.ts'
+import { pseudoLessonIdForGeneratedKind, type QuestionRef } from '../quiz/quiz-topic.ts'
 import { whereAnswerIsExplained, whereQuestionIsTaught } from '../quiz/scores.ts'
 
 export interface Idea {
@@ -37,11 +40,21 @@ const indexOf = memoizeWeakly((course: CourseIndex) => {
       for (const path of paths) byPath.set(path, idea)
     }
   const lessons = lessonsAndChapters(course)
+  const byGoal = new Map<string, Set<Idea>>()
   // A workshop's course may lack the lesson whose idea a page names.
   for (const lesson of lessons)
     for (const page of lesson.ideaPages)
-      for (const name of page.ideas) byPath.get(pathOfIdea(lesson.id, name))?.pages.push({ lesson, page })
-  return { byPath, ideas: [...new Set(byPath.values())], lessons: new Map(lessons.map(lesson => [lesson.id, lesson])) }
+      for (const idea of page.ideas.flatMap(name => byPath.get(pathOfIdea(lesson.id, name)) ?? [])) {
+        idea.pages.push({ lesson, page })
+        for (const goal of page.goals ?? [])
+          byGoal.getOrInsert(`${lesson.id} ${itemIdOfGoal(goal)}`, new Set()).add(idea)
+      }
+  return {
+    byPath,
+    byGoal,
+    ideas: [...new Set(byPath.values())],
+    lessons: new Map(lessons.map(lesson => [lesson.id, lesson])),
+  }
 })
 
 /** In the order of the course. */
@@ -59,4 +72,23 @@ export const ideaOfQuestion = (course: CourseIndex, ref: QuestionRef, askedAs?: 
   const page = taught.page ?? whereAnswerIsExplained(course, ref)
   const lesson = lessons.get(page?.lesson ?? taught.id)
   return lesson && byPath.get(ideaOfQuestionsOn(page?.id, lesson) ?? '')
+}
+
+/** `path` is `TRACK/LESSON/IDEA`, or `TRACK/LESSON` for a lesson's only idea. */
+export const ideaAt = (course: CourseIndex, path: string): Idea | undefined => indexOf(course).byPath.get(path)
+
+/** The ideas for which an item of the review counts. */
+export const ideasOfItem = (
+  course: CourseIndex,
+  { owner, item, askedAs }: Pick<ReviewEvent, 'owner' | 'item' | 'askedAs'>,
+): readonly Idea[] => {
+  if (item.startsWith(itemIdOfGoal(''))) return [...(indexOf(course).byGoal.get(`${owner} ${item}`) ?? [])]
+  const generatedKind = GENERATED_QUESTION_KINDS.find(
+    ({ name }) => pseudoLessonIdForGeneratedKind(name) === owner,
+  )?.name
+  const ref: QuestionRef = generatedKind
+    ? { kind: 'generated', generatedKind, seed: 1 }
+    : { kind: 'hand-written', ownerId: owner, questionId: item }
+  const idea = ideaOfQuestion(course, ref, askedAs)
+  return idea ? [idea] : []
 }

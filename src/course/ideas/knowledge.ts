@@ -2,27 +2,30 @@ import { compareStrings } from '../../engine/kernel/compare-strings.ts'
 import { groupBy } from '../../engine/kernel/group-by.ts'
 import { memoizeLast, memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
 import { type CourseIndex, type LessonSummary, type QuestionSet, questionSetOf, traitsOf } from '../catalogue/course.ts'
+import { dayOfEvent } from '../events/days.ts'
 import { statusInCourse } from '../learner/completion.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { LAST_TIP } from '../lesson/ideas.ts'
 import { predictionQuestionId } from '../questions/prediction-question-id.ts'
 import type { QuestionRef } from '../quiz/quiz-topic.ts'
-import { dayOfEvent } from '../review/due.ts'
 import { type Miss, type QuestionRecord, questionRecordsOf } from '../review/misses.ts'
 import { type DatedAnswer, showsUnderstanding } from '../review/question-history.ts'
 import { type Idea, ideaOfQuestion, ideasOf } from './course-ideas.ts'
+import { DAYS_UNTIL_FAIR, judgementsByIdea, type ResultOfDay, resultsOf } from './results.ts'
 
-export const IDEA_STATES = ['earned', 'met', 'to-put-right', 'unseen'] as const
-
-export type IdeaState = (typeof IDEA_STATES)[number]
+/** An idea is `remembered` while the latest day that decided anything had a right answer and no miss. */
+export type IdeaState = 'remembered' | 'met' | 'unseen'
 
 export interface KnownIdea extends Idea {
   readonly state: IdeaState
   /** The lesson or chapter in which the learner met it. Its own lesson takes precedence. */
   readonly metIn: LessonSummary | undefined
+  /** When they were reading about it. Undefined until they have met it in a lesson or chapter. */
+  readonly studyDays: { readonly first: number; readonly last: number } | undefined
+  readonly results: readonly ResultOfDay[]
   /** Without the last tip. */
   readonly pagesWon: number
-  /** At the first try. */
+  /** The questions that take reasoning, and were right at the first try. */
   readonly rightAnswers: number
   readonly openMisses: readonly Miss[]
 }
@@ -36,12 +39,6 @@ export interface Knowledge {
   readonly openMisses: readonly Miss[]
 }
 
-/** Saved as an answer's `quiz` id when the learner asks for a question on an idea. */
-export const IDEA_QUIZ_ID = 'idea'
-
-/** After this long, a question on an idea counts as new. Otherwise an idea could run out of ways to earn it. */
-export const DAYS_UNTIL_NEW_AGAIN = 7
-
 const marksReasoning = memoizeWeakly(({ traitsByQuestion = {} }: QuestionSet): boolean =>
   Object.values(traitsByQuestion).some(({ takesReasoning }) => takesReasoning),
 )
@@ -50,7 +47,7 @@ const marksReasoning = memoizeWeakly(({ traitsByQuestion = {} }: QuestionSet): b
  * A prediction comes before the explanation, and a question that only takes recall applies nothing. Where the two were
  * never told apart, in a whole quiz or for a question that is no longer asked, every question counts.
  */
-export const appliesIdea = (course: CourseIndex, ref: QuestionRef): boolean => {
+const appliesIdea = (course: CourseIndex, ref: QuestionRef): boolean => {
   if (ref.kind === 'generated') return true
   const set = questionSetOf(course, ref.ownerId)
   const traits = set && traitsOf(set, ref.questionId)
@@ -59,10 +56,9 @@ export const appliesIdea = (course: CourseIndex, ref: QuestionRef): boolean => {
 }
 
 const isFirstTry = (attempt: DatedAnswer, previous: DatedAnswer | undefined): boolean =>
-  previous === undefined ||
-  (attempt.quiz === IDEA_QUIZ_ID && dayOfEvent(attempt) - dayOfEvent(previous) >= DAYS_UNTIL_NEW_AGAIN)
+  previous === undefined || dayOfEvent(attempt) - dayOfEvent(previous) >= DAYS_UNTIL_FAIR
 
-const earningAttemptOf = (course: CourseIndex, { ref, attempts }: QuestionRecord): DatedAnswer | undefined =>
+const firstRightAttemptOf = (course: CourseIndex, { ref, attempts }: QuestionRecord): DatedAnswer | undefined =>
   appliesIdea(course, ref)
     ? attempts.find((attempt, at) => showsUnderstanding(attempt) && isFirstTry(attempt, attempts[at - 1]))
     : undefined
@@ -89,26 +85,41 @@ const inOrderOfPractice = (a: Miss, b: Miss): number =>
   Number(b.isFromOpenedLesson) - Number(a.isFromOpenedLesson) ||
   compareStrings(b.attempt.at, a.attempt.at)
 
+export const decisiveResultOf = (results: readonly ResultOfDay[]): ResultOfDay | undefined =>
+  results.findLast(({ result }) => result === 'right' || result === 'missed')
+
 /** What the learner knows. It is not stored, but worked out from their journal. */
 export const knowledgeOf = memoizeLast((course: CourseIndex, progress: Progress): Knowledge => {
   const records = questionRecordsOf(course, progress)
   const openMisses = records.flatMap(({ miss }) => (miss?.status === 'open' ? miss : [])).sort(inOrderOfPractice)
   const missesByIdea = groupBy(openMisses, ({ ref, attempt }) => ideaOfQuestion(course, ref, attempt.askedAs))
-  const earnedIdeas = records.flatMap(record => {
-    const attempt = earningAttemptOf(course, record)
+  const rightlyAnswered = records.flatMap(record => {
+    const attempt = firstRightAttemptOf(course, record)
     return (attempt && ideaOfQuestion(course, record.ref, attempt.askedAs)) ?? []
   })
-  const answersByIdea = groupBy(earnedIdeas, idea => idea)
+  const answersByIdea = groupBy(rightlyAnswered, idea => idea)
+  const judgements = judgementsByIdea(course, progress)
   const ideas = ideasOf(course).map((idea): KnownIdea => {
     const met = idea.pages.filter(place => hasMet(place, progress))
     const isMetInLesson =
       met.some(({ lesson }) => lesson === idea.lesson) || statusInCourse(idea.lesson, progress) === 'finished'
     const metIn = isMetInLesson ? idea.lesson : met[0]?.lesson
-    const pagesWon = met.filter(place => hasWon(place, progress)).length
+    const lessons = new Set(metIn ? [idea.lesson, ...met.map(({ lesson }) => lesson)] : [])
+    const studied = [...lessons].flatMap(({ id }) => lessonProgress(progress, id).studied)
+    const days = studied.map(dayOfEvent)
+    const results = resultsOf(judgements.get(idea) ?? [], studied)
     const rightAnswers = answersByIdea.get(idea)?.length ?? 0
-    const misses = missesByIdea.get(idea) ?? []
-    const state = misses.length > 0 ? 'to-put-right' : pagesWon + rightAnswers > 0 ? 'earned' : metIn ? 'met' : 'unseen'
-    return { ...idea, state, metIn, pagesWon, rightAnswers, openMisses: misses }
+    const isRemembered = decisiveResultOf(results)?.result === 'right'
+    return {
+      ...idea,
+      state: isRemembered ? 'remembered' : metIn || rightAnswers > 0 ? 'met' : 'unseen',
+      metIn,
+      studyDays: days.length === 0 ? undefined : { first: Math.min(...days), last: Math.max(...days) },
+      results,
+      pagesWon: met.filter(place => hasWon(place, progress)).length,
+      rightAnswers,
+      openMisses: missesByIdea.get(idea) ?? [],
+    }
   })
   return { ideas, openMisses }
 })

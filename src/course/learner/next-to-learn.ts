@@ -1,4 +1,5 @@
 import { allLessons, type CourseIndex, findLesson, type LessonSummary } from '../catalogue/course.ts'
+import { dayAt } from '../events/days.ts'
 import { statusInCourse } from './completion.ts'
 import { lessonProgress, type Progress } from './progress.ts'
 
@@ -30,3 +31,7 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
     ? lastLesson
     : nextUnfinishedLesson(course, progress, lastLesson?.id ?? '')
 }
+
+/** Practice is optional, so it is what comes next only on the day on which the learner has read up to it. */
+export const hasReadToday = ({ position, routes }: Progress, nowMs: number): boolean =>
+  [position, ...routes.values()].some(place => place && dayAt(Date.parse(place.at)) >= dayAt(nowMs))

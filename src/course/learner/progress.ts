@@ -1,6 +1,7 @@
 import { assertNever } from '../../engine/kernel/assert-never.ts'
 import { compareStrings } from '../../engine/kernel/compare-strings.ts'
 import { DAY_MS } from '../../engine/kernel/time.ts'
+import type { Dated } from '../events/days.ts'
 import { withPlausibleTimes } from '../events/plausible-times.ts'
 import {
   type AskedAs,
@@ -47,6 +48,8 @@ export type IncidentAttempt = Extract<ProgressEvent, { kind: 'incident-attempted
 
 export type FailedTryEvent = Extract<ProgressEvent, { kind: 'try-failed' }>
 
+export type ReviewEvent = Extract<ProgressEvent, { kind: 'reviewed' }>
+
 export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
@@ -72,6 +75,10 @@ export interface LessonProgress {
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   /** By goal id, oldest first. A goal that was reached without any may have been reached before they were recorded. */
   readonly failedTries: ReadonlyMap<string, readonly FailedTryEvent[]>
+  /** By goal id, the latest win, failed try or tip. */
+  readonly lastPlayed: ReadonlyMap<string, Dated>
+  /** When the learner was reading the lesson: the first moment of each such hour, oldest first. */
+  readonly studied: readonly Dated[]
   readonly answers: ReadonlyMap<string, QuestionProgress>
   /** Counts by goal or puzzle. Watching a puzzle's solution counts as one more tip after its last. */
   readonly tipsOpened: ReadonlyMap<string, number>
@@ -110,6 +117,8 @@ export interface Progress extends RoutePlaces {
   /** The latest event and those of the 24 hours before it, oldest first. */
   readonly recentEvents: readonly ProgressEvent[]
   readonly calibration: CertaintyCalibration
+  /** Oldest first. */
+  readonly reviews: readonly ReviewEvent[]
   /** How many stored events are malformed or come from a newer netsplit. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
@@ -117,8 +126,8 @@ export interface Progress extends RoutePlaces {
 type Mutable<Field> =
   Field extends ReadonlyMap<string, infer Value>
     ? Map<string, Value>
-    : Field extends readonly string[]
-      ? string[]
+    : Field extends readonly (infer Element)[]
+      ? Element[]
       : Field
 
 type MutableLessonProgress = { -readonly [Name in keyof LessonProgress]: Mutable<LessonProgress[Name]> }
@@ -133,6 +142,8 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   predictions: new Map(),
   goals: new Map(),
   failedTries: new Map(),
+  lastPlayed: new Map(),
+  studied: [],
   answers: new Map(),
   tipsOpened: new Map(),
   tipsBeforeWin: new Map(),
@@ -150,6 +161,8 @@ const copyOf = (lesson: LessonProgress): MutableLessonProgress => ({
   predictions: new Map(lesson.predictions),
   goals: new Map(lesson.goals),
   failedTries: new Map(lesson.failedTries),
+  lastPlayed: new Map(lesson.lastPlayed),
+  studied: [...lesson.studied],
   answers: new Map(lesson.answers),
   tipsOpened: new Map(lesson.tipsOpened),
   tipsBeforeWin: new Map(lesson.tipsBeforeWin),
@@ -205,6 +218,7 @@ export const foldSortedEvents = (
     designs: designProgressFromEvents(sortedEvents, before?.designs),
     recentEvents: lastDayOf([...(before?.recentEvents ?? []), ...sortedEvents]),
     calibration: calibrationOf(sortedEvents, before),
+    reviews: [...(before?.reviews ?? []), ...sortedEvents.filter(event => event.kind === 'reviewed')],
     unsupportedEventCount: (before?.unsupportedEventCount ?? 0) + unsupportedEventCount,
   }
 }
@@ -222,12 +236,23 @@ const KINDS_WITHOUT_LESSON: ReadonlySet<string> = new Set<Exclude<ProgressEvent,
   'design-tried',
   'design-changed',
   'route-chosen',
+  'reviewed',
 ])
 
 const isAboutLesson = (event: ProgressEvent): event is LessonEvent => !KINDS_WITHOUT_LESSON.has(event.kind)
 
 const noteWin = ({ tipsOpened, tipsBeforeWin }: MutableLessonProgress, goal: string, hasWatched = false): void => {
   if (!tipsBeforeWin.has(goal)) tipsBeforeWin.set(goal, hasWatched ? LAST_TIP + 1 : (tipsOpened.get(goal) ?? 0))
+}
+
+const HOUR_OF_ISO_TIME = '2026-01-31T09'.length
+
+const noteStudy = ({ studied }: MutableLessonProgress, { at, utcOffset }: Dated): void => {
+  if (!studied.at(-1)?.at.startsWith(at.slice(0, HOUR_OF_ISO_TIME))) studied.push({ at, utcOffset })
+}
+
+const notePlay = ({ lastPlayed }: MutableLessonProgress, { goal, at, utcOffset }: Dated & { goal: string }): void => {
+  lastPlayed.set(goal, { at, utcOffset })
 }
 
 const notePrediction = (draft: MutableLessonProgress, event: Extract<LessonEvent, { kind: 'predicted' }>): void => {
@@ -273,12 +298,17 @@ const applyToLesson = (draft: MutableLessonProgress, event: Exclude<LessonEvent,
     case 'goal-reached':
       if (!draft.goals.has(event.goal)) draft.goals.set(event.goal, { code: event.code, at: event.at })
       noteWin(draft, event.goal)
+      notePlay(draft, event)
+      // A later win may be in the review, but the first can be all that the learner has seen of the lesson.
+      if (draft.studied.length === 0) noteStudy(draft, event)
       return
     case 'try-failed':
+      notePlay(draft, event)
       draft.failedTries.set(event.goal, draft.failedTries.get(event.goal)?.concat(event) ?? [event])
       return
     case 'puzzle-solved':
       noteWin(draft, PUZZLE_GOAL_ID, event.watched)
+      noteStudy(draft, event)
       draft.puzzleMoves = Math.min(event.moves, draft.puzzleMoves ?? event.moves)
       draft.solvedUnaided ||= !event.watched
       return
@@ -290,12 +320,15 @@ const applyToLesson = (draft: MutableLessonProgress, event: Exclude<LessonEvent,
       draft.incidentAttempts.set(event.incident, event)
       return
     case 'tip-used':
+      notePlay(draft, event)
       draft.tipsOpened.set(event.goal, Math.max(event.level, draft.tipsOpened.get(event.goal) ?? 0))
       return
     case 'page-read':
+      noteStudy(draft, event)
       if (!draft.pagesRead.includes(event.page)) draft.pagesRead.push(event.page)
       return
     case 'lesson-finished':
+      noteStudy(draft, event)
       draft.status = 'finished'
       draft.finishedAt ??= event.at
       return

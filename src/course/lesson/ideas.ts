@@ -10,7 +10,7 @@ export interface IdeaDefinition {
   readonly asks?: string | undefined
 }
 
-/** A page that is about ideas. Reading it meets them. If it has a goal or the puzzle, winning it earns them. */
+/** A page that is about ideas. Reading it meets them, unless it has a goal or the puzzle, which has to be won. */
 export interface IdeaPage {
   readonly id: string
   /** As written after `idea:`. See `pathOfIdea`. */

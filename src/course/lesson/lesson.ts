@@ -39,6 +39,8 @@ export interface Lesson extends FrontMatter {
   readonly isExcerpt?: boolean
   /** Opened from the search, the glossary or a quiz, so it does not change the learner's place in the course. */
   readonly isLookUp?: boolean
+  /** Set while one page is played on its own in the review, as in "2 of 3". The page then starts afresh. */
+  readonly placeInRound?: string
   /** The id of a page that was opened to explain a mistake. A goal gives its reason only once it is solved. */
   readonly pageShownSolved?: string
   /** Whether skipped pages are left out when the screen numbers the pages. Otherwise the numbers may have gaps. */

@@ -50,6 +50,10 @@ export interface Page {
   readonly task: PageTask
   /** What follows `idea:`, and on which line. `none` gives no names. */
   readonly ideas?: { readonly names: readonly string[]; readonly line: number }
+  /** What follows `needs:`, and on which line. */
+  readonly needs?: { readonly names: readonly string[]; readonly line: number }
+  /** Set by `review: no`. */
+  readonly isLeftOutOfReview?: boolean
   readonly showList: readonly ShowEntry[]
   /** Each key runs a script from the lab's `keys`, or turns a knob. */
   readonly offeredKeys: readonly string[]
@@ -128,7 +132,15 @@ export const PAGE_SETTING_DOCS = {
   incidents: { example: 'incidents: 1 2 3', means: 'The page offers these incidents of the game day.' },
   idea: {
     example: 'idea: retries',
-    means: '[The ideas](#ideas) that the page explains, or that are earned by winning it; or `none`.',
+    means: '[The ideas](#ideas) that the page explains, or that its goal is about; or `none`.',
+  },
+  needs: {
+    example: 'needs: cap/consistency',
+    means: '[The review](#items-for-the-review) offers this goal or prediction only once these ideas have been met.',
+  },
+  review: {
+    example: 'review: no',
+    means: 'The review leaves out this goal or prediction, because it makes no sense without the page before it.',
   },
   keys: { example: 'keys: w p', means: 'The keys and switches of the lab that the page offers, at most five.' },
   start: {

@@ -220,6 +220,22 @@ const parseIdeas = (settings: PageSettings, file: string): Pick<Page, 'ideas'> =
   return { ideas: { names: names.filter(name => name !== 'none'), line } }
 }
 
+const parseReviewSettings = (settings: PageSettings, file: string): Pick<Page, 'needs' | 'isLeftOutOfReview'> => {
+  const [needs, review] = [settings.get('needs'), settings.get('review')]
+  const stray = settings.has('goal') || settings.has('predict') ? undefined : (needs ?? review)
+  if (stray !== undefined)
+    throw new ContentError(
+      { file, line: stray.line },
+      `"${stray.name}:" belongs on a page with "goal:" or "predict:"; move or remove it`,
+    )
+  if (review !== undefined && !['no', 'false'].includes(review.value))
+    throw new ContentError({ file, line: review.line }, '"review:" must be followed by no; correct or remove the line')
+  const names = splitWords(needs?.value ?? '')
+  if (needs !== undefined && (names.length === 0 || !names.every(name => name.includes('/'))))
+    throw new ContentError({ file, line: needs.line }, '"needs:" must be followed by ideas, as TRACK/LESSON/IDEA')
+  return { ...(needs && { needs: { names, line: needs.line } }), ...(review && { isLeftOutOfReview: true }) }
+}
+
 const parseText = (
   lines: readonly string[],
   settings: PageSettings,
@@ -284,6 +300,7 @@ const parsePage = (
     ...parseHeading(settings, file),
     task,
     ...parseIdeas(settings, file),
+    ...parseReviewSettings(settings, file),
     showList: showListOf(settings, file, previous),
     offeredKeys,
     ...(print && { printedKeys: parsePrintedKeys(print, offeredKeys, file) }),

@@ -21,7 +21,7 @@ import { type Course, type SandboxLab, type TrackQuizzes, unknownLessonError } f
 import { type CourseDefinition, courseSchema, listedLessonIds } from '../catalogue/course-file.ts'
 import { lessonSummaryOf } from '../catalogue/lesson-summary.ts'
 import { summariseTrackQuiz } from '../catalogue/question-pages.ts'
-import { validateIdeasOfOtherLessons } from '../catalogue/validate-ideas.ts'
+import { validateIdeasOfOtherLessons, validateNeedsOfQuestions } from '../catalogue/validate-ideas.ts'
 import { exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercises } from '../exercises/read-exercise.ts'
 import { type GlossaryEntry, glossarySchema } from '../glossary/glossary.ts'
@@ -158,7 +158,7 @@ export const loadCourseFolder = (
   const tracks = courseFile.tracks.map(loadTrack)
   const chapterGroups = courseFile.chapters.map(loadTrack)
   validateQuizLinks(folder, lessons, quizzes, bundled)
-  validateIdeaLinks(folder, lessons, bundled)
+  validateIdeaLinks(folder, lessons, quizzes, bundled)
   validateGallery(courseFile.gallery, lessons, join(folder, 'course.yaml'))
   const exercises = readExercises(folder)
   // An author may have called a track `briefs`.
@@ -223,12 +223,19 @@ const validateQuizLinks = (
   }
 }
 
-const validateIdeaLinks = (folder: string, lessons: ReadonlyMap<string, Lesson>, bundled: Course | undefined): void => {
+const validateIdeaLinks = (
+  folder: string,
+  lessons: ReadonlyMap<string, Lesson>,
+  quizzes: TrackQuizzes,
+  bundled: Course | undefined,
+): void => {
   const ideasOf = (id: string) => {
     const lesson = lessons.get(id) ?? bundledLessonOf(bundled, id)
     return lesson && ideasTaughtIn(lesson)
   }
   for (const [id, lesson] of lessons) validateIdeasOfOtherLessons(lesson, join(folder, id, 'lesson.md'), ideasOf)
+  for (const owner of [...lessons.keys(), ...Object.keys(quizzes)])
+    validateNeedsOfQuestions(join(folder, owner), lessons.get(owner)?.quiz ?? quizzes[owner] ?? [], ideasOf)
 }
 
 const validateGallery = (

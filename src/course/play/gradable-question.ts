@@ -9,7 +9,6 @@ import type { QuizQuestion, SelfContainedQuestion } from '../questions/quiz-ques
 export type GradableQuestion = SelfContainedQuestion & {
   readonly illustration?: QuestionIllustration
   readonly solvedIllustration?: QuestionIllustration
-  readonly isGenerated?: boolean
   /** The lab's prediction from which the question was made. Both have their options in the same order. */
   readonly sourcePrediction?: PredictionQuestion
   /** Leaves out the blank rows between options, for a question that shares the screen with its run. */

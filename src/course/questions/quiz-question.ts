@@ -36,13 +36,19 @@ const shared = {
   reasoning: z
     .boolean()
     .optional()
-    .describe(
-      'It takes reasoning, not recall. Only such questions earn an idea, or lead to the advice to skip a lesson.',
-    ),
+    .describe('It takes reasoning, not recall. Only such questions lead to the advice to skip a lesson.'),
   standalone: z
     .boolean()
     .optional()
     .describe("It needs neither its lesson's story nor its terms, so a round may ask it before the lesson."),
+  needs: z
+    .array(z.string().regex(/\//, 'name an idea as TRACK/LESSON/IDEA'))
+    .optional()
+    .describe('Ideas of other lessons, as `TRACK/LESSON/IDEA`. The review asks it only once they have been met.'),
+  review: z
+    .boolean()
+    .optional()
+    .describe('`false` keeps it out of the review, because it makes no sense without the page or question before it.'),
   page: z
     .string()
     .min(1)

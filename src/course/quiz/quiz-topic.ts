@@ -27,7 +27,7 @@ export type HandWrittenQuestionRef = Extract<QuestionRef, { kind: 'hand-written'
 
 /**
  * What a quiz can be about: a track or its code review, a lesson, a route, the whole course, questions generated from
- * simulator runs, or the review of missed questions (`SPACED_REVIEW_TOPIC`).
+ * simulator runs, or one question in a round of the review.
  */
 export interface QuizTopic {
   /** As in `netsplit quiz ID`: a track, a lesson, a route, `TRACK/code-review`, `everything` or `runs[/KIND]`. */
@@ -41,6 +41,8 @@ export interface QuizTopic {
   /** The route that the quiz ends. */
   readonly route?: Route
   readonly hasRounds?: boolean
+  /** Set on one question in a round of the review, as in "2 of 3". */
+  readonly placeInRound?: string
   /** Set on a track that has a code review, and on that review. */
   readonly fallacyTrack?: Track
   /** Set on a code review. A round asks one snippet from each list. */
@@ -200,6 +202,9 @@ export const remainingTopicQuestions = (
 
 /** The journal requires a lesson id for every answer, but generated questions belong to no lesson. */
 export const pseudoLessonIdForGeneratedKind = (kind: GeneratedQuestionKind): string => `runs/${kind}`
+
+/** In the review, all generated questions of one kind are one item of their pseudo lesson. */
+export const GENERATED_ITEM_ID = 'generated'
 
 /** The kinds in `topic.generatedKinds` take turns. Undefined if the topic has no generated questions. */
 export const nextGeneratedQuestionRef = (

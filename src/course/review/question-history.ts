@@ -1,10 +1,10 @@
 import type { QuestionSet } from '../catalogue/course.ts'
+import { dayOfEvent } from '../events/days.ts'
 import type { AskedAs } from '../events/progress-event.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { CERTAINTY_GUESSED, type Certainty, type QuizAnswer } from '../questions/grade.ts'
 import { predictionQuestionId } from '../questions/prediction-question-id.ts'
 import { RETRY_QUIZ_ID } from '../quiz/scores.ts'
-import { dayOfEvent } from './due.ts'
 
 /** `at` is an ISO 8601 time. */
 export interface DatedAnswer {
@@ -75,10 +75,6 @@ export const isPutRight = (attempts: readonly DatedAnswer[]): boolean => {
     .slice(index + 1)
     .some(attempt => showsUnderstanding(attempt) && (attempt.correctsAtOnce || dayOfEvent(attempt) > day))
 }
-
-/** For the review, a lucky guess counts like a mistake. */
-export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
-  attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESSED)
 
 export const variantAnswered = ({ variant, attempt = 1 }: Pick<DatedAnswer, 'variant' | 'attempt'>): number =>
   Math.max(0, variant ?? attempt - 1)

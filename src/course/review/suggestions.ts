@@ -1,5 +1,6 @@
 import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import { isBriefSolved, isExercisePassed, statusInCourse } from '../learner/completion.ts'
+import { hasReadToday } from '../learner/next-to-learn.ts'
 import type { Progress } from '../learner/progress.ts'
 import { hasFinishedRoute, routeJustFinished, routeToContinue } from '../learner/route-progress.ts'
 import { hasTakenQuiz } from '../quiz/latest-quiz.ts'
@@ -57,11 +58,14 @@ export const storyJumpedFrom = (lesson: string, source: Source): Route | undefin
   return hasJumped && !isOnRoute ? storyAsking(lesson, source) : undefined
 }
 
+const READING: readonly SuggestionAfterRoute['kind'][] = ['route', 'track', 'lesson']
+
 /** Undefined unless the learner has just finished a route, or a lesson that answers one of its open questions. */
-export const currentSuggestion = (source: Source): SuggestionAfterRoute | undefined => {
+export const currentSuggestion = (source: Source & { readonly nowMs: number }): SuggestionAfterRoute | undefined => {
   const lesson = source.progress.position?.lesson
   const isAnswered = lesson !== undefined && isSuggestionDone({ kind: 'lesson', id: lesson }, source)
   const finished =
     routeJustFinished(source.course, source.progress) ?? (isAnswered ? storyJumpedFrom(lesson, source) : undefined)
-  return finished && suggestionsAfter(finished, source)[0]
+  const offersPractice = hasReadToday(source.progress, source.nowMs)
+  return finished && suggestionsAfter(finished, source).find(({ kind }) => offersPractice || READING.includes(kind))
 }

@@ -62,7 +62,11 @@ export const keptStepsOf = (trial: Trial): readonly number[] =>
  */
 const digitOfChoice = (trial: Trial, choice: string): number => {
   const opening = openSituationOf(firstTrialOf(trial))?.choices ?? []
-  return [...new Set([...opening, ...trial.goal.machine.labels.keys()])].indexOf(choice) + 1
+  const { labels, choiceShift = 0 } = trial.goal.machine
+  const shifted = (choices: readonly string[]): readonly string[] =>
+    choices.map((_, at) => choices[(at + choiceShift) % choices.length]!)
+  const later = [...labels.keys()].filter(other => !opening.includes(other))
+  return [...shifted(opening), ...shifted(later)].indexOf(choice) + 1
 }
 
 /** What the learner can choose now, by rising digit. Empty once there is a verdict. */

@@ -13,6 +13,7 @@ import { PAGE_KEYS } from '../screens/lesson/screen/lesson-keys.ts'
 import { PROGRESS_KEYS } from '../screens/progress/progress-keys.ts'
 import { QUIZ_KEYS } from '../screens/quiz/quiz-keys.ts'
 import { TRACK_RECAP_KEYS } from '../screens/review/track-recap.ts'
+import { ROUND_KEYS } from '../screens/round/round-keys.ts'
 import { ROUTE_LIST_KEYS } from '../screens/route/route-list-definition.tsx'
 import { SANDBOX_KEYS } from '../screens/sandbox/sandbox-keys.ts'
 import { onShareKey } from '../screens/share/share-keys.ts'
@@ -175,6 +176,7 @@ export const keysByScreen = (): ReadonlyMap<string, readonly KeyDescription[]> =
     'Explain it': EXPLAIN_KEYS,
     'The end of a track': TRACK_RECAP_KEYS,
     "A route's steps": ROUTE_LIST_KEYS,
+    'The review': ROUND_KEYS,
     Progress: PROGRESS_KEYS,
     'An exercise': EXERCISE_KEYS,
     'A brief': DESIGN_KEYS,

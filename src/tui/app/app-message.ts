@@ -3,7 +3,6 @@ import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
-import type { ScheduledQuestion } from '../../course/review/due.ts'
 import type { Mistake } from '../../course/review/mistakes.ts'
 import type { Brief } from '../../design/briefs/brief-schema.ts'
 import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
@@ -53,12 +52,8 @@ export type AppMessage =
     }
   | { readonly type: 'example-design-opened'; readonly own: OwnDesign; readonly name: string }
   | { readonly type: 'brief-opened'; readonly brief: Brief }
-  /** `startsReview` is true if the learner has asked for a review. */
-  | {
-      readonly type: 'review-scheduled'
-      readonly schedule: readonly ScheduledQuestion[]
-      readonly startsReview: boolean
-    }
+  /** The first frame is drawn, so there is time to count ideas and to see whether a review is due. */
+  | { readonly type: 'counts-wanted' }
   | { readonly type: 'track-recap-ready'; readonly state: TrackRecapState }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionPromptState }

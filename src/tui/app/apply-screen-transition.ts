@@ -1,3 +1,5 @@
+import type { ItemOutcome, NewProgressEvent } from '../../course/events/progress-event.ts'
+import { withReport } from '../screens/round/round-state.ts'
 import { publicCodeOf } from '../screens/share/public-code.ts'
 import { editState } from '../widgets/edit-state.ts'
 import type { ScreenTransition } from '../widgets/screen/transition.ts'
@@ -19,17 +21,34 @@ const changeSpeed = (model: AppModel, step: 1 | -1): AppUpdateResult => {
   return [changed, [{ type: 'save-speed', speed: next }]]
 }
 
+/** Hands a screen's report to the round below it, which says what to save. */
+const deliver = (
+  model: AppModel,
+  report: ItemOutcome | undefined,
+): readonly [AppModel, readonly NewProgressEvent[]] => {
+  const round = model.screens.findLast(screen => screen.kind === 'round')
+  if (report === undefined || round === undefined) return [model, []]
+  const { state, events } = withReport(round.state, report)
+  const [home, ...others] = model.screens
+  return [
+    { ...model, screens: [home, ...others.map(screen => (screen === round ? { ...round, state } : screen))] },
+    events,
+  ]
+}
+
 /** `transition` must come from the current screen. */
 export const applyScreenTransition = (
   model: AppModel,
   transition: ScreenTransition<unknown, AppScreen>,
 ): AppUpdateResult => {
   if (transition.speedStep) return changeSpeed(model, transition.speedStep)
-  const { state, notice = model.notice, focus = model.focus, events = [], runCodeToShare, opens, leaves } = transition
+  const { state, notice = model.notice, focus = model.focus, runCodeToShare, opens, leaves } = transition
   const code = runCodeToShare && publicCodeOf(runCodeToShare)
   // Not every terminal has a clipboard, so a copied run code is also shown in the share dialogue.
   const sharedRunCode = code ?? model.sharedRunCode
-  let next = withCurrentState({ ...model, notice, focus, sharedRunCode }, state)
+  const [reported, roundEvents] = deliver(model, transition.report)
+  const events = [...(transition.events ?? []), ...roundEvents]
+  let next = withCurrentState({ ...reported, notice, focus, sharedRunCode }, state)
   if (transition.workshop) next = withWorkshopChanges(next, transition.workshop)
   if (leaves !== undefined) next = leaves === 'back' ? goBack(next) : { ...next, screens: [next.screens[0]] }
   if (opens !== undefined) next = pushScreen(next, opens)

@@ -13,7 +13,6 @@ import { resumeLessonQuiz } from '../screens/lesson/resume-quiz.ts'
 import { withoutExperiments } from '../screens/lesson/screen/lesson-experiment.ts'
 import { onQuizProgressSaved } from '../screens/quiz/quiz-keys.ts'
 import { withLoadedQuestion } from '../screens/quiz/topic-quiz.ts'
-import { effectsToScheduleReview } from '../screens/review/review.ts'
 import type { FindingSearchProgress } from '../screens/sandbox/finding-search.ts'
 import { NORMAL_SANDBOX_MODE, replaceRun } from '../screens/sandbox/sandbox-state.ts'
 import { withReloadedPages, withReloadedWhatIf } from '../screens/what-if/reload-what-if.ts'
@@ -48,9 +47,7 @@ export const onProgressSaved = (
   // Feedback waits for the save, so that the learner never sees the outcome before their answer is recorded.
   const withLesson = updateScreen(model, 'lesson', state => onLessonProgressSaved(state, events))
   const withQuiz = updateScreen(withLesson, 'quiz', state => onQuizProgressSaved(state, events))
-  const next = { ...withQuiz, progress, notice: notice ?? model.notice }
-  const isAnswer = events.some(({ kind }) => kind === 'answered' || kind === 'observed')
-  return [next, isAnswer ? effectsToScheduleReview(next) : []]
+  return [{ ...withQuiz, progress, notice: notice ?? model.notice }, []]
 }
 
 const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
@@ -82,7 +79,12 @@ const onCourseChanged = (model: AppModel, { course, labs, lessons }: AppMessageO
   const reload = (state: LessonState): LessonState => {
     const found = lessons.find(({ lesson }) => lesson.id === state.lesson.id)
     if (found === undefined) return state
-    const lesson = lessonOnRoute(findRoute(course, state.lesson.route), found.lesson)
+    const { route, isLookUp, placeInRound } = state.lesson
+    const lesson = {
+      ...lessonOnRoute(findRoute(course, route), found.lesson),
+      ...(isLookUp && { isLookUp }),
+      ...(placeInRound && { placeInRound }),
+    }
     return resumeLessonQuiz(withReloadedLesson(withoutExperiments(state), lesson, found.lab, model.progress), model)
   }
   const withWhatIf = updateScreen(model, 'what-if', state => {

@@ -11,7 +11,6 @@ export const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-brief' ||
   effect.type === 'open-example-design' ||
   effect.type === 'load-track-recap' ||
-  (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
 /** These earn no tick, so a page turn, a changed design or a loss need not wait for the disk. */
@@ -92,9 +91,8 @@ export class EffectRunner {
       // The clipboard can be slow, so a later key press may already have shown a newer notice.
       return model().notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Scheduling loads a lot of code, so it waits for the first frame. It must not wait when it starts a review,
-    // because the first frame may be the review itself, which would deadlock.
-    if (effect.type === 'schedule-review' && !effect.startsReview) {
+    // Counting loads a lot of code, so it waits for the first frame.
+    if (effect.type === 'count-progress') {
       await typeAheadGuard.firstFrameDrawn
       // One more turn of the event loop lets the frame reach the terminal.
       await nextTurn()

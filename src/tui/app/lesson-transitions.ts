@@ -17,6 +17,7 @@ import { type LessonState, pageIndexToResume } from '../screens/lesson/lesson-st
 import { finishOpening, openPage } from '../screens/lesson/open-page.ts'
 import { resumeLessonQuiz } from '../screens/lesson/resume-quiz.ts'
 import { type LessonResult, pageOf } from '../screens/lesson/screen/lesson-experiment.ts'
+import { withChoicesShifted } from '../screens/lesson/screen/page-in-round.ts'
 import { puzzleOfPage } from '../screens/lesson/tasks/kinds.ts'
 import { progressEventForCurrentPage } from '../screens/lesson/turn-page.ts'
 import { findTrackToRecap } from '../screens/review/track-recap.ts'
@@ -185,8 +186,9 @@ const openExplanation = (model: AppModel, lesson: Lesson, lab: Lab, { id, isUnde
   const index = pages.findIndex(page => page.id === id)
   const lookedUp: Lesson = { ...lesson, pages, isLookUp: true, pageShownSolved: id }
   const state = openPage(lookedUp, lab, Math.max(0, index), model.progress, 'solved')
+  const way = model.screens.some(({ kind }) => kind === 'round') ? 'the review' : 'your mistakes'
   if (!isUnderMore || requiredUnlockCode(state, model.workshop) !== null)
-    return { ...pushScreen(model, { kind: 'lesson', state }), notice: 'Esc leads back to your mistakes.' }
+    return { ...pushScreen(model, { kind: 'lesson', state }), notice: `Esc leads back to ${way}.` }
   // The page is simulated at once, because "More" draws its picture and a covered page gets no ticks.
   const opened = pushScreen(model, { kind: 'lesson', state: finishOpening(state, model.progress).state })
   return pushScreen(opened, { kind: 'more', highlighted: '', openText: 'further-reading' })
@@ -196,9 +198,12 @@ const openExplanation = (model: AppModel, lesson: Lesson, lab: Lab, { id, isUnde
 export const onLessonLoaded = (model: AppModel, loaded: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
   if (loaded.explanation)
     return [openExplanation(model, loaded.lesson, loaded.lab, loaded.explanation), [{ type: 'load', content: 'atlas' }]]
-  const { lab, shouldShow = true, isLookUp } = loaded
+  const { shouldShow = true, isLookUp, placeInRound, choiceShift } = loaded
+  const lab = choiceShift ? withChoicesShifted(loaded.lab, choiceShift) : loaded.lab
   const route = withPresentPageId(loaded.route, loaded.lesson, model.progress)
-  const lesson = isLookUp ? { ...loaded.lesson, isLookUp } : asShownOnRoute(model, loaded.lesson, route)
+  const lesson = isLookUp
+    ? { ...loaded.lesson, isLookUp, ...(placeInRound && { placeInRound }) }
+    : asShownOnRoute(model, loaded.lesson, route)
   // Page numbers count from 1. An unknown page id gives 0, which is clamped to the first page.
   const pageNumber = route === undefined ? loaded.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex =

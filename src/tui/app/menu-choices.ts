@@ -45,6 +45,7 @@ import {
   openIncident,
   openIncidentList,
   openQuiz,
+  openReview,
   openTrack,
   openTracks,
   resumeOrOpenLesson,
@@ -186,7 +187,7 @@ const SCREEN_OPENERS: Readonly<Record<Destination, (model: AppModel) => AppUpdat
     return openMenu(model, { kind: 'routes', highlighted: route ? menuValueOf('route', route.id) : '' })
   },
   progress: model => [pushScreen(model, { kind: 'progress', state: initialProgressState(model) }), []],
-  review: model => [model, [{ type: 'schedule-review', progress: model.progress, startsReview: true }]],
+  review: model => [openReview(model), []],
   incidents: model => [openIncidentList(model), []],
   today: model => [openIncident(model, localDateOf(model.nowMs)), []],
   design: openDesigns,

@@ -14,6 +14,7 @@ import { type LessonScreenState, pageOf } from '../screens/lesson/screen/lesson-
 import type { ProgressScreenState } from '../screens/progress/progress-state.ts'
 import type { TopicQuizState } from '../screens/quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../screens/review/track-recap.ts'
+import type { RoundState } from '../screens/round/round-state.ts'
 import type { RouteListState } from '../screens/route/route-list-definition.tsx'
 import type { RouteOverviewState } from '../screens/route/route-overview.ts'
 import type { FindingSearchJob } from '../screens/sandbox/finding-search.ts'
@@ -46,6 +47,7 @@ export interface StateByScreen {
   readonly comparison: AtlasComparisonScreenState
   readonly quiz: TopicQuizState
   readonly progress: ProgressScreenState
+  readonly round: RoundState
   readonly 'track-recap': TrackRecapState
   readonly 'design-review': readonly ReviewSection[]
   readonly 'route-list': RouteListState
@@ -104,7 +106,6 @@ const INITIAL_PARTS = {
   glossary: [],
   pageLinks: [],
   atlas: [],
-  schedule: [],
   lastLesson: null,
   suspendedSandboxes: {},
   suspendedIncidents: {},
@@ -144,7 +145,9 @@ export const withCurrentState = (model: AppModel, state: unknown): AppModel => {
   return replaceCurrentScreen(model, (isMenu(screen) ? state : { ...screen, state }) as AppScreen)
 }
 
-const isLookUp = (screen: AppScreen): boolean => screen.kind === 'lesson' && screen.state.lesson.isLookUp === true
+/** A page of the review counts as the learner's own, so that it is still there after they have looked something up. */
+const isLookUp = (screen: AppScreen): boolean =>
+  screen.kind === 'lesson' && screen.state.lesson.isLookUp === true && !screen.state.lesson.placeInRound
 
 /**
  * Opens a screen on top. Any older screen of the same kind is removed, to keep the way back home short, but a page that

@@ -1,8 +1,8 @@
 import type { Track } from '../../course/catalogue/course.ts'
+import { ideasOf } from '../../course/ideas/course-ideas.ts'
 import { statusInCourse } from '../../course/learner/completion.ts'
 import { lessonToContinue } from '../../course/learner/next-to-learn.ts'
 import type { QuestionRef, QuizTopic } from '../../course/quiz/quiz-topic.ts'
-import { describeNextReview, NOTHING_TO_REVIEW, pickReviewQuestions } from '../../course/review/due.ts'
 import type { Brief } from '../../design/briefs/brief-schema.ts'
 import type { OwnDesign } from '../../design/briefs/own-design/own-design.ts'
 import { runExperimentsOnPreset } from '../screens/atlas/atlas-state.ts'
@@ -19,10 +19,11 @@ import {
   startOrResumeFullQuiz,
   type TopicQuizState,
 } from '../screens/quiz/topic-quiz.ts'
-import { SPACED_REVIEW_TOPIC } from '../screens/review/review.ts'
+import { extraRound, todaysRound } from '../screens/round/round-state.ts'
 import type { AppEffect, OpenLessonEffect } from '../widgets/screen/effect.ts'
 import { menuValueOf } from '../widgets/screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
+import { withHomeCursorMoved } from './home-cursor.ts'
 import { type AppModel, pushScreen, withWorkshopChanges } from './model.ts'
 
 export const effectsToLoadGlossary = ({ pageLinks }: AppModel): readonly AppEffect[] => [
@@ -110,10 +111,19 @@ export const openGroupQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResul
 export const openFullQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult =>
   showQuiz(model, startOrResumeFullQuiz(topic, model.progress))
 
-export const openReview = (model: AppModel): AppUpdateResult => {
-  const round = pickReviewQuestions(model.schedule, model.nowMs)
-  if (round.length > 0) return openQuiz(model, SPACED_REVIEW_TOPIC, round)
-  const next = describeNextReview(model.schedule, model.nowMs)
-  const notice = next === null ? NOTHING_TO_REVIEW : `You have ${next}. To try your mistakes now, open Progress.`
-  return [{ ...model, notice }, []]
+/** After a review, the home screen goes on with "Continue". */
+export const openReview = (model: AppModel): AppModel => {
+  const state = todaysRound(model)
+  const below = state.items.length > 0 ? withHomeCursorMoved(model, 'review', 'continue') : model
+  return pushScreen(below, { kind: 'round', state })
+}
+
+/** `subjects` are the ids of tracks or lessons. */
+export const openRehearsal = (model: AppModel, subjects: readonly string[]): AppModel => {
+  const { course } = model
+  const named = course.tracks.flatMap(track => [track, ...track.lessons]).filter(({ id }) => subjects.includes(id))
+  const lessons = named.flatMap(subject => ('lessons' in subject ? subject.lessons : subject))
+  const ideaIds = ideasOf(course).flatMap(({ id, lesson }) => (lessons.includes(lesson) ? id : []))
+  const title = named.map(subject => subject.title).join(', ')
+  return pushScreen(model, { kind: 'round', state: extraRound(model, { title, ideaIds }) })
 }

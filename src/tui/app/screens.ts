@@ -12,6 +12,7 @@ import { progressDefinition } from '../screens/progress/progress-screen.tsx'
 import { quizDefinition } from '../screens/quiz/quiz-definition.tsx'
 import { designReviewDefinition } from '../screens/review/design-review-screen.tsx'
 import { trackRecapDefinition } from '../screens/review/track-recap-screen.tsx'
+import { roundDefinition } from '../screens/round/round-screen.tsx'
 import { routeListDefinition } from '../screens/route/route-list-definition.tsx'
 import { routeOverviewDefinition } from '../screens/route/route-overview-screen.tsx'
 import { sandboxDefinition } from '../screens/sandbox/sandbox-definition.tsx'
@@ -30,9 +31,9 @@ import { applyExerciseTransition, applyLessonTransition } from './lesson-transit
 import { applyMenuTransition } from './menu-choices.ts'
 import { type AppModel, type AppScreen, currentScreen, isMenu, menuOriginOf, type StateByScreen } from './model.ts'
 import { applySandboxTransition } from './open-what-if.ts'
-import { applyProgressTransition } from './progress-transitions.ts'
 import { applyRouteListTransition, goOnAfterPractice, labelAfterPractice } from './route-list-transitions.ts'
 import { applyRouteOverviewTurn } from './route-transitions.ts'
+import { applyTransitionToWhatIsNext } from './what-next-transitions.ts'
 
 /** A screen's definition, and handlers that apply its transitions to the model. */
 interface OpenScreen {
@@ -72,7 +73,8 @@ const asPractice =
 const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Kind]> } = {
   lesson: custom(lessonDefinition, applyLessonTransition),
   sandbox: custom(sandboxDefinition, applySandboxTransition),
-  progress: custom(progressDefinition, applyProgressTransition),
+  progress: custom(progressDefinition, applyTransitionToWhatIsNext),
+  round: custom(roundDefinition, applyTransitionToWhatIsNext),
   incident: asPractice(custom(incidentDefinition, applyIncidentTransition)),
   exercise: asPractice(custom(exerciseDefinition, applyExerciseTransition)),
   design: asPractice(plain(designDefinition)),

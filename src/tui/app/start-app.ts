@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { lessonsAndChapters } from '../../course/catalogue/course.ts'
 import type { Course } from '../../course/catalogue/course-content.ts'
 import { galleryDemoInputs } from '../../course/catalogue/gallery.ts'
+import type { ProgressEvent } from '../../course/events/progress-event.ts'
 import { loadLabByName, ownLabIdsOf, sandboxLabSummariesOf } from '../../course/labs/labs.ts'
 import { foldProgress, toSortedProgressEvents } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
@@ -46,6 +47,8 @@ import {
   openIncidentList,
   openOwnDesign,
   openQuiz,
+  openRehearsal,
+  openReview,
 } from './open.ts'
 import { continueRoute } from './route-list-transitions.ts'
 import { type RunningApp, runApp } from './run-app.tsx'
@@ -80,7 +83,8 @@ export type AppStartOptions = {
   /** A null `id` opens the list of briefs. */
   | { readonly kind: 'design'; readonly id: string | null }
   | { readonly kind: 'own-design'; readonly own: OwnDesign; readonly watch: DesignWatcher }
-  | { readonly kind: 'review' }
+  /** Without `subjects`, which are tracks or lessons, it plays what is due. */
+  | { readonly kind: 'review'; readonly subjects: readonly string[] }
   /** A null `name` opens the list of runs. */
   | { readonly kind: 'gallery'; readonly name: string | null }
   /** A null `topic` means the whole course. With `all`, the quiz asks every question instead of a sample. */
@@ -112,6 +116,7 @@ export const startApp = async (
     labs: sandboxLabSummariesOf(course),
     ownLabIds,
     progress: isFresh ? foldProgress([]) : saved.progress,
+    isFresh,
     settings,
     hasExplicitExerciseFolder: exerciseOptions.folder !== undefined,
     notice: notices.join(' ') || null,
@@ -123,8 +128,7 @@ export const startApp = async (
     store ??= new ProgressStore({ directory, stored: saved.journal(), course })
     return store
   }
-  const records = start.role === 'participant' && !isFresh ? saved.journal().events : []
-  const events = convertEvents(toSortedProgressEvents(records, Date.now()), course)
+  const events = start.role === 'participant' && !isFresh ? eventsOf(saved, course) : []
   const [model, effects] = openStartScreen(
     withWorkshopOf(start, home, unlockCodesEntered(course, events)),
     (start.rejoins && placeToRejoin(course, events, Date.now())) || start,
@@ -132,9 +136,6 @@ export const startApp = async (
   const persistence = isFresh ? createInMemoryPersistence() : createDiskPersistence(openStore, directory)
   const folderToCache = saved.isLong ? directory : null
   terminal.onClose(() => void flushProgress(store, course, folderToCache).then(persistence.flushSettings))
-  const copy: AppPorts['copy'] = async text => (await import('./effects/clipboard.ts')).copyToClipboard(text, terminal)
-  const exportRun: AppPorts['exportRun'] = async effect =>
-    (await import('./effects/export-run-to-file.ts')).exportRunToFile(effect, copy, '.', ownLabIds)
   const send = (message: AppMessage): void => app.send(message)
   const { perform, switchCourse } = createCourseHandlers(course, start, {
     terminal,
@@ -146,8 +147,7 @@ export const startApp = async (
     terminal.queryBackground(background => send({ type: 'background', background }))
   const app = runApp(terminal, ...withCountsPending(model, effects), {
     ...persistence,
-    copy,
-    exportRun,
+    ...sharingPortsOf(terminal, ownLabIds),
     perform,
     sweep,
     judge,
@@ -165,6 +165,18 @@ const withWorkshopOf = (
   acceptedUnlockCodes: readonly string[],
 ): AppModel =>
   withWorkshopChanges(withWorkshopRole(model, role, joinCommand), { acceptedUnlockCodes, discussionQuestions })
+
+const sharingPortsOf = (terminal: Terminal, ownLabIds: readonly string[]): Pick<AppPorts, 'copy' | 'exportRun'> => {
+  const copy: AppPorts['copy'] = async text => (await import('./effects/clipboard.ts')).copyToClipboard(text, terminal)
+  return {
+    copy,
+    exportRun: async effect =>
+      (await import('./effects/export-run-to-file.ts')).exportRunToFile(effect, copy, '.', ownLabIds),
+  }
+}
+
+const eventsOf = ({ journal }: SavedProgress, course: Course): readonly ProgressEvent[] =>
+  convertEvents(toSortedProgressEvents(journal().events, Date.now()), course)
 
 const themeOf = (
   { capabilities }: Terminal,
@@ -266,7 +278,7 @@ const openStartScreen = (home: AppModel, start: AppStartOptions | WorkshopPlace)
     case 'lab':
       return updateApp(home, start.opened)
     case 'review':
-      return updateApp(home, { type: 'chosen', value: 'review' })
+      return [start.subjects.length === 0 ? openReview(home) : openRehearsal(home, start.subjects), []]
     case 'closing-quiz':
       return openGroupQuiz(home, start.topic)
     case 'cases':
@@ -338,12 +350,8 @@ const createCourseHandlers = (
           questionRef: effect.questionRef,
           question: await computeBetweenKeys(loadQuestionInSlices(course, effect.questionRef, effect.timesAsked)),
         }
-      case 'schedule-review': {
-        const { reviewScheduleOf } = await import('../../course/review/schedule.ts')
-        // Without saved progress, no question comes back.
-        const schedule = start.fresh ? [] : reviewScheduleOf(course.index, effect.progress)
-        return { type: 'review-scheduled', schedule, startsReview: effect.startsReview }
-      }
+      case 'count-progress':
+        return { type: 'counts-wanted' }
       case 'load-mistakes':
         return { type: 'mistakes-loaded', mistakes: await computeBetweenKeys(loadMistakes(course, effect.misses)) }
       case 'load-track-recap':

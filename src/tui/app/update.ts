@@ -19,7 +19,7 @@ import { keysOf } from './app-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { onBackgroundMessage, onExerciseOpened, onJudgingProgress, onProgressSaved } from './background-messages.ts'
 import { pendingSearchOf, viewportOf } from './current-screen.ts'
-import { onReviewScheduled } from './home-cursor.ts'
+import { withCountsShown } from './home-cursor.ts'
 import { onLessonLoaded } from './lesson-transitions.ts'
 import { onMenuChosen, onMenuHighlighted } from './menu-choices.ts'
 import { type AppModel, currentScreen, pushScreen, withCurrentState } from './model.ts'
@@ -154,8 +154,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return onMenuChosen({ ...model, notice: null }, message.value)
     case 'recorded':
       return onProgressSaved(model, message)
-    case 'review-scheduled':
-      return onReviewScheduled({ ...model, schedule: message.schedule, areCountsPending: false }, message.startsReview)
+    case 'counts-wanted':
+      return [withCountsShown(model), []]
     case 'track-recap-ready':
       return [onTrackRecapReady(model, message), []]
     case 'lesson-loaded':

@@ -13,7 +13,7 @@ import { resolveChosenCourse } from '../../../src/course/loading/resolve-chosen-
 import { convertEvents, progressOfJournal } from '../../../src/course/migrations/progress/convert-journal.ts'
 import { EVENT_VERSIONS } from '../../../src/course/migrations/releases.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
-import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
+import { standingOf } from '../../../src/course/rounds/standing.ts'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { parseYamlFile } from '../../../src/files/yaml-file.ts'
 import { loadQuestion, loadTrackRecap } from '../../../src/tui/app/effects/load-question.ts'
@@ -219,7 +219,7 @@ describe('saved progress', () => {
         answered('name-or-address'),
       ),
     )
-    expect(reviewScheduleOf(after.index, progress)).toMatchObject([{ questionId: ref.questionId }])
+    expect(standingOf(after.index, progress).mistakes).toMatchObject([{ id: ref.questionId }])
     const recap = loadTrackRecap(after, { track: after.index.tracks[0], progress })
     expect(recap.state.mistakes).toMatchObject([{ wrongAnswer: options[0].say }])
   })

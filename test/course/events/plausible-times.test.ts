@@ -6,8 +6,7 @@ import { foldProgress, lessonProgress } from '../../../src/course/learner/progre
 import { parseJournal } from '../../../src/course/progress/journal.ts'
 import { journalPath } from '../../../src/course/progress/load-journal.ts'
 import { ProgressStore } from '../../../src/course/progress/progress-store.ts'
-import { dueQuestions } from '../../../src/course/review/due.ts'
-import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
+import { nextReviewOf } from '../../../src/course/rounds/today.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { freshHome } from '../progress/home.ts'
 
@@ -28,10 +27,14 @@ const miss = (item: string): NewProgressEvent => {
   const answer = { kind: 'choices', choices: [0] } as const
   return { kind: 'answered', lesson, item, answer, right: false, certainty: 2, attempt: 1, quiz: 'start' }
 }
-const due = (events: readonly JournalRecord[]) =>
-  dueQuestions(reviewScheduleOf(bundledCourse.index, foldProgress(events, NOW_MS)), NOW_MS).map(
-    ({ questionId }) => questionId,
-  )
+const due = (events: readonly JournalRecord[]) => {
+  const { inDays, items } = nextReviewOf({
+    course: bundledCourse.index,
+    progress: foldProgress(events, NOW_MS),
+    nowMs: NOW_MS,
+  })
+  return items.flatMap(({ id, isMistake }) => (isMistake && inDays === 0 ? id : []))
+}
 
 afterEach(() => vi.useRealTimers())
 

@@ -3,16 +3,15 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { allQuestionSets, lessonsAndChapters, questionSetOf, traitsOf } from '../../../src/course/catalogue/course.ts'
 import { ideaOfQuestion, ideasOf } from '../../../src/course/ideas/course-ideas.ts'
-import { appliesIdea, countIdeas, knowledgeOf } from '../../../src/course/ideas/knowledge.ts'
-import { questionOnIdea } from '../../../src/course/ideas/question-on-idea.ts'
+import { countIdeas, knowledgeOf } from '../../../src/course/ideas/knowledge.ts'
 import { namesIdeas } from '../../../src/course/lesson/ideas.ts'
 import { progressOfJournal } from '../../../src/course/migrations/progress/convert-journal.ts'
 import { EVENT_VERSIONS } from '../../../src/course/migrations/releases.ts'
 import { predictionQuestionId } from '../../../src/course/questions/prediction-question-id.ts'
-import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
+import { standingOf } from '../../../src/course/rounds/standing.ts'
 import { released } from '../../compatibility/samples.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
-import { answered, noonOf, on, predicted } from '../../tui/screens/progress/learner.ts'
+import { answered, on, predicted } from '../../tui/screens/progress/learner.ts'
 
 const { index } = course
 const ideas = ideasOf(index)
@@ -25,9 +24,12 @@ const refsIn = ({ id: ownerId, questionIds, predictionIds }) =>
 const allRefs = allQuestionSets(index).flatMap(refsIn)
 const isDropped = ({ ownerId, questionId }) => traitsOf(questionSetOf(index, ownerId), questionId)?.isRetired
 
+const takesReasoning = ({ ownerId, questionId }) => traitsOf(questionSetOf(index, ownerId), questionId)?.takesReasoning
+const mayHaveEarned = ref => !ref.questionId.includes(':') && takesReasoning(ref) !== false
+
 const idea = ideas.find(({ id }) => id === 'cap/cp-or-ap/cp-or-ap')
 const lesson = idea.lesson.id
-const [{ questionId }, other] = refsIn(idea.lesson).filter(ref => appliesIdea(index, ref))
+const [{ questionId }, other] = refsIn(idea.lesson).filter(takesReasoning)
 const plainPage = idea.lesson.ideaPages.find(({ goals }) => !goals).id
 const {
   id: goalPage,
@@ -57,68 +59,66 @@ describe('the bundled course', () => {
   })
 
   test('has an idea for every question and prediction, and for each dropped one that can have earned it', () => {
-    const matters = ref => !isDropped(ref) || appliesIdea(index, ref)
+    const matters = ref => !isDropped(ref) || mayHaveEarned(ref)
     expect(allRefs.filter(ref => matters(ref) && !ideaOfQuestion(index, ref))).toEqual([])
   })
+})
 
-  test.each(ideas)('can ask about $name once its lesson is finished', one => {
-    const journal = on(0, { kind: 'lesson-finished', lesson: one.lesson.id })
-    const source = { course: index, progress: progressOf(journal), nowMs: noonOf(0).getTime() }
-    const { ref } = questionOnIdea(knownOf(journal, one), source)
-    expect(knownOf([...journal, ...on(1, answered(ref.ownerId, ref.questionId, true))], one).state).toBe('earned')
+const solvedOf = ({ pagesWon, rightAnswers }) => pagesWon + rightAnswers
+
+test.each([
+  ['nothing', 'unseen', 0, []],
+  ['reading its page', 'met', 0, [read(plainPage)]],
+  ['skipping its goal', 'unseen', 0, [read(goalPage)]],
+  ['winning a warm-up', 'unseen', 0, [{ ...won, lesson: 'cap/consistency', goal: 'stale' }]],
+  ['finishing its lesson', 'met', 0, [{ kind: 'lesson-finished', lesson }]],
+  ['winning its page', 'met', 1, [won]],
+  ['winning with two tips', 'met', 1, [tip(1), tip(2), won]],
+  ['winning with the last tip', 'met', 0, [tip(3), won]],
+  ['winning again after the solution', 'met', 0, [tip(4), won, won]],
+  ['reading the tips after winning', 'met', 1, [won, tip(3), tip(4)]],
+  ['solving the puzzle', 'met', 1, [solved]],
+  ['solving the puzzle with the last tip', 'met', 0, [tip(3, 'puzzle'), solved]],
+  ['solving the puzzle after watching it solved', 'met', 0, [{ ...solved, watched: true }, solved]],
+  ['a right answer', 'met', 1, [right()]],
+  ['a lucky guess', 'unseen', 0, [right({ certainty: 1 })]],
+  ['a lucky guess, repeated with confidence', 'unseen', 0, [right({ certainty: 1 }), right()]],
+  ['a right prediction', 'unseen', 0, predicted(lesson, idea.lesson.predictionIds[0], 'a', 'a')],
+  ['a mistake', 'met', 1, [won, wrong()]],
+])('after %s, an idea is %s, with %i solved', (_, state, count, events) => {
+  const known = knownOf(on(0, ...events))
+  expect([known.state, solvedOf(known)]).toEqual([state, count])
+})
+
+describe('after its lesson, an idea', () => {
+  const inQuiz = { quiz: 'cap#1' }
+  const another = (isRight, changes) => answered(lesson, other.questionId, isRight, { ...inQuiz, ...changes })
+  const reviewed = (outcome, more) => ({ kind: 'reviewed', owner: lesson, item: `goal:${goal}`, outcome, ...more })
+
+  test.each([
+    ['a new question on a later day', 'remembered', on(1, another(true))],
+    ['a new question on the same day', 'met', on(0, won, won, won, another(true))],
+    ['a guess', 'met', on(1, another(true, { certainty: 1 }))],
+    ["a question on the lesson's own page", 'met', on(1, another(true, { quiz: undefined }))],
+    ['an answer that was shown six days ago', 'met', on(6, right(inQuiz))],
+    ['an answer that was shown seven days ago', 'remembered', on(7, right(inQuiz))],
+    ['a retry', 'met', on(9, right({ quiz: 'retry' }))],
+    ['the same question until it is right', 'met', on(1, another(false), another(true))],
+    ['one right answer and one wrong', 'met', on(9, right(inQuiz), another(false))],
+    ['a right answer, and a miss on another day', 'met', [...on(1, another(true)), ...on(9, wrong(inQuiz))]],
+    ['a miss, and a right answer on another day', 'remembered', [...on(1, wrong(inQuiz)), ...on(2, another(true))]],
+    ['rereading the lesson, and then a new question', 'met', on(1, read(plainPage), another(true))],
+    ['a new question, and then rereading the lesson', 'remembered', on(1, another(true), read(plainPage))],
+    ['a machine at the first try', 'remembered', on(9, reviewed('right'))],
+    ['a machine as practice', 'met', on(1, reviewed('right', { isPractice: true }))],
+    ['a machine at the second try', 'met', on(9, reviewed('tried'), reviewed('won'))],
+    ['a right answer, and a failed try', 'remembered', [...on(1, another(true)), ...on(9, reviewed('tried'))]],
+  ])('after %s is %s', (_, state, later) => {
+    expect(knownOf([...on(0, read(plainPage), right()), ...later]).state).toBe(state)
   })
 })
 
-test.each([
-  ['nothing', 'unseen', []],
-  ['reading its page', 'met', [read(plainPage)]],
-  ['skipping its goal', 'unseen', [read(goalPage)]],
-  ['winning a warm-up', 'unseen', [{ ...won, lesson: 'cap/consistency', goal: 'stale' }]],
-  ['finishing its lesson', 'met', [{ kind: 'lesson-finished', lesson }]],
-  ['winning its page', 'earned', [won]],
-  ['winning with two tips', 'earned', [tip(1), tip(2), won]],
-  ['winning with the last tip', 'met', [tip(3), won]],
-  ['winning again after the solution', 'met', [tip(4), won, won]],
-  ['reading the tips after winning', 'earned', [won, tip(3), tip(4)]],
-  ['solving the puzzle', 'earned', [solved]],
-  ['solving the puzzle with the last tip', 'met', [tip(3, 'puzzle'), solved]],
-  ['solving the puzzle after watching it solved', 'met', [{ ...solved, watched: true }, solved]],
-  ['a right answer', 'earned', [right()]],
-  ['a lucky guess', 'unseen', [right({ certainty: 1 })]],
-  ['a lucky guess, repeated with confidence', 'unseen', [right({ certainty: 1 }), right()]],
-  ['a right prediction', 'unseen', predicted(lesson, idea.lesson.predictionIds[0], 'a', 'a')],
-  ['a wrong prediction', 'to-put-right', predicted(lesson, idea.lesson.predictionIds[0], 'a', 'b')],
-  ['a mistake', 'to-put-right', [won, wrong()]],
-  ['a mistake and a retry', 'to-put-right', [won, wrong(), right({ quiz: 'retry' })]],
-  ['a mistake and the same quiz again', 'to-put-right', [won, wrong({ quiz: 'cap' }), right({ quiz: 'cap' })]],
-  ['a mistake and another question', 'to-put-right', [wrong(), answered(lesson, other.questionId, true)]],
-])('after %s, an idea is %s', (_, state, events) => {
-  expect(knownOf(on(0, ...events)).state).toBe(state)
-})
-
-test('the review puts a mistake right, which restores an idea but does not earn it', () => {
-  const review = on(1, right({ quiz: 'review' }))
-  expect(knownOf([...on(0, won, wrong()), ...review]).state).toBe('earned')
-  expect(knownOf([...on(0, read(plainPage), wrong()), ...review]).state).toBe('met')
-})
-
-test('a question that only takes recall earns nothing', () => {
-  const { ownerId, questionId: id } = allRefs.find(ref => !appliesIdea(index, ref))
-  expect(countIdeas(knowledgeOf(index, progressOf(on(0, answered(ownerId, id, true)))).ideas, 'earned')).toBe(0)
-})
-
-test('an idea whose answers have all been shown can be earned after a week, and no sooner', () => {
-  const guesses = allRefs
-    .filter(ref => ideaOfQuestion(index, ref) === idea)
-    .map(ref => answered(ref.ownerId, ref.questionId, true, { certainty: 1 }))
-  const journal = on(0, read(plainPage), ...guesses)
-  const askedOn = day =>
-    questionOnIdea(knownOf(journal), { course: index, progress: progressOf(journal), nowMs: noonOf(day).getTime() })
-  expect([askedOn(6), askedOn(7).kind]).toEqual([{ kind: 'answered-lately', daysToWait: 1 }, 'ready'])
-  expect([6, 7].map(day => knownOf([...journal, ...on(day, right({ quiz: 'idea' }))]).state)).toEqual(['met', 'earned'])
-})
-
-test('a mistake never raises the count of earned or met ideas, and every open one is in the review', async () => {
+test('a mistake never raises the count of remembered ideas, and comes back in the review', async () => {
   const refs = allRefs.filter(ref => ref.ownerId.startsWith('cap/c') && !ref.questionId.includes(':'))
   const step = fc.record({
     ref: fc.constantFrom(...refs),
@@ -131,14 +131,17 @@ test('a mistake never raises the count of earned or met ideas, and every open on
       ...on(day, answered(ref.ownerId, ref.questionId, isRight, { quiz }))[0],
       id: `${at}`.padStart(3, '0'),
     }))
+  const taken = on(
+    -1,
+    ...[...new Set(refs.map(({ ownerId }) => ownerId))].map(id => ({ kind: 'lesson-finished', lesson: id })),
+  )
   const property = fc.property(fc.array(step, { maxLength: 25 }), step, (steps, last) => {
-    const before = knowledgeOf(index, progressOf(journalOf(steps))).ideas
-    const progress = progressOf(journalOf([...steps, { ...last, isRight: false, day: 21 }]))
-    const after = knowledgeOf(index, progress)
-    for (const state of ['earned', 'met'])
-      expect(countIdeas(after.ideas, state)).toBeLessThanOrEqual(countIdeas(before, state))
-    const scheduled = reviewScheduleOf(index, progress).map(one => `${one.ownerId} ${one.questionId}`)
-    expect(scheduled).toEqual(expect.arrayContaining(after.openMisses.map(({ id }) => id)))
+    const before = knowledgeOf(index, progressOf([...taken, ...journalOf(steps)])).ideas
+    const progress = progressOf([...taken, ...journalOf([...steps, { ...last, isRight: false, day: 21 }])])
+    expect(countIdeas(knowledgeOf(index, progress).ideas, 'remembered')).toBeLessThanOrEqual(
+      countIdeas(before, 'remembered'),
+    )
+    expect(standingOf(index, progress).mistakes[0]).toMatchObject({ owner: last.ref.ownerId, id: last.ref.questionId })
   })
   await fc.assert(property, { seed: 1, numRuns: 40 })
 })
@@ -146,7 +149,7 @@ test('a mistake never raises the count of earned or met ideas, and every open on
 describe('what was earned with an earlier release', () => {
   const ofRelease = (...events) => on(0, ...events).map(({ course: _, ...event }) => event)
   const earnedBy = journal =>
-    knowledgeOf(index, progressOf(journal)).ideas.flatMap(({ id, state }) => (state === 'earned' ? id : []))
+    knowledgeOf(index, progressOf(journal)).ideas.flatMap(known => (solvedOf(known) > 0 ? known.id : []))
 
   test('stays earned after its goal has gone, unless it took the last tip', () => {
     const gone = lessonsAndChapters(index).flatMap(({ id, ideaPages }) =>
@@ -161,13 +164,13 @@ describe('what was earned with an earlier release', () => {
   })
 
   test('stays earned after its question has gone', () => {
-    const dropped = allRefs.filter(ref => isDropped(ref) && appliesIdea(index, ref))
+    const dropped = allRefs.filter(ref => isDropped(ref) && mayHaveEarned(ref))
     expect(dropped).not.toEqual([])
     for (const ref of dropped) expect(earnedBy(ofRelease(answered(ref.ownerId, ref.questionId, true)))).toHaveLength(1)
   })
 
-  test('is not taken back because its mistake was put right on the same day', () => {
-    expect(knownOf(ofRelease(won, wrong({ quiz: 'cap' }), right({ quiz: 'cap' }))).state).toBe('earned')
+  test('has no open mistake that was put right on the same day', () => {
+    expect(knownOf(ofRelease(won, wrong({ quiz: 'cap' }), right({ quiz: 'cap' }))).openMisses).toEqual([])
   })
 
   test('shows at once', () => {

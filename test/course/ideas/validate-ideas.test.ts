@@ -1,10 +1,14 @@
-import { expect, test } from 'vitest'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { ideasWithoutItemWarnings } from '../../../src/course/authoring/warnings/ideas-without-item.ts'
 import { ideaOfQuestion, ideasOf } from '../../../src/course/ideas/course-ideas.ts'
 import { knowledgeOf } from '../../../src/course/ideas/knowledge.ts'
 import { progressOfJournal } from '../../../src/course/migrations/progress/convert-journal.ts'
 import { EVENT_VERSIONS } from '../../../src/course/migrations/releases.ts'
 import { readSuccessorTable } from '../../../src/course/migrations/successor-table.ts'
 import { withReleases } from '../../../src/course/migrations/with-archive.ts'
+import { standingOf as standingInReview } from '../../../src/course/rounds/standing.ts'
 import { folderWith } from '../../cli/folder-with.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
@@ -27,7 +31,8 @@ const courseWith = (ideas, { first = 'loss', answer = '', goal = 'loss' } = {}) 
 }
 
 const won = goal => ({ kind: 'goal-reached', lesson: 'trial/tiny', goal, code: '' })
-const statesOf = (index, ...events) => knowledgeOf(index, progressOf(events)).ideas.map(({ state }) => state)
+const standingOf = ({ state, pagesWon, rightAnswers }) => (pagesWon + rightAnswers > 0 ? 'earned' : state)
+const statesOf = (index, ...events) => knowledgeOf(index, progressOf(events)).ideas.map(standingOf)
 const question = { kind: 'hand-written', ownerId: 'trial/tiny', questionId: 'one' }
 
 test('a lesson that names no ideas is one, which its goals and its questions earn', () => {
@@ -49,8 +54,60 @@ test('a page may name an idea of the bundled course, so that a copied lesson loa
   expect(statesOf(courseWith(ONE, { goal: 'cap/consistency' }).index, won('done'))).toEqual(['unseen'])
 })
 
+describe('an item', () => {
+  const read = { kind: 'page-read', lesson: 'trial/tiny', page: courseWith(ONE).lesson('trial/tiny').pages[0].id }
+  const finished = { kind: 'lesson-finished', lesson: 'trial/tiny' }
+  const withGoal = setting => courseWith(ONE, { goal: `loss\n${setting}` })
+  const withQuestion = field => {
+    const folder = tinyCourseFolder(tinyLesson.lesson)
+    const file = join(folder, 'trial', 'tiny', 'quiz.yaml')
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/id: one(, |\n +)/, `$&${field}$1`))
+    return readCourse(folder, { bundled: bundledCourse })
+  }
+  const offered = ({ index }, ...events) =>
+    standingInReview(index, progressOf(events)).ideas[0].candidates.map(({ id }) => id)
+
+  test('is left out if its author says so', () => {
+    expect(offered(courseWith(ONE), finished)).toEqual(expect.arrayContaining(['goal:done', 'one']))
+    expect(offered(withGoal('review: no'), finished)).not.toContain('goal:done')
+    const course = withQuestion('review: false')
+    expect(offered(course, finished)).not.toContain('one')
+    expect(standingInReview(course.index, progressOf([answered('trial/tiny', 'one', false)])).mistakes).toEqual([])
+  })
+
+  test('waits until the idea that it needs has been met', () => {
+    const { index } = withGoal('needs: cap/consistency')
+    const both = {
+      index: { ...index, tracks: [...index.tracks, bundledCourse.index.tracks.find(({ id }) => id === 'cap')] },
+    }
+    expect(offered(both, read, finished)).not.toContain('goal:done')
+    expect(offered(both, read, finished, { ...finished, lesson: 'cap/consistency' })).toContain('goal:done')
+  })
+
+  test.each([
+    [/"review:" must be followed by no/, () => withGoal('review: never')],
+    [/"needs:" must be followed by ideas/, () => withGoal('needs: loss')],
+    [/lesson.md:33: the course has no lesson "cap\/nothing"/, () => withGoal('needs: cap/nothing')],
+    [/quiz.yaml:\d+.*the course has no lesson "cap\/nothing"/, () => withQuestion('needs: [cap/nothing]')],
+    [/"review:" belongs on a page with/, () => courseWith(ONE, { first: 'loss\nreview: no' })],
+  ])('that is described wrongly gets %s', (message, load) => {
+    expect(load).toThrow(message)
+  })
+
+  test('is asked for by a warning if an idea has none', () => {
+    const warningsOf = goal =>
+      ideasWithoutItemWarnings(courseWith(TWO, { answer: 'loss', goal }).lesson('trial/tiny'), 'lesson.md').map(
+        ({ message }) => message,
+      )
+    expect(warningsOf('keys')).toEqual([])
+    expect(warningsOf('keys\nreview: no')).toEqual([
+      expect.stringMatching(/^lesson.md:30: warning: .*nothing to ask about "Keys"/),
+    ])
+  })
+})
+
 test.each([
-  [/:30: say which idea is earned by winning this page; write "idea: loss"/, ONE, { goal: '' }],
+  [/:30: say which idea this page's task is about; write "idea: loss"/, ONE, { goal: '' }],
   [/:23: a question or a prediction belongs to this page, so say which idea/, TWO, { goal: 'keys' }],
   [/:32: this lesson has no idea "los"; .*loss/, ONE, { goal: 'los' }],
   [/:32: "idea:" must be followed either by/, ONE, { goal: 'loss none' }],
@@ -83,7 +140,7 @@ const withRelease = (course, idea, successors = '') => {
 
 const statesAfter = (course, version, ...events) => {
   const journal = events.map((event, id) => ({ ...event, id: `${id}`, at: new Date(id).toISOString(), ...version }))
-  return knowledgeOf(course.index, progressOfJournal(journal, course)).ideas.map(({ state }) => state)
+  return knowledgeOf(course.index, progressOfJournal(journal, course)).ideas.map(standingOf)
 }
 
 test.each([

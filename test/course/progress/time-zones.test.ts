@@ -5,7 +5,7 @@ import { parseJournal } from '../../../src/course/progress/journal.ts'
 import { loadJournal } from '../../../src/course/progress/load-journal.ts'
 import { ProgressStore } from '../../../src/course/progress/progress-store.ts'
 import { allMissesOf } from '../../../src/course/review/misses.ts'
-import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
+import { standingOf as standingInReview } from '../../../src/course/rounds/standing.ts'
 import { temporary } from '../../e2e/tutor.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { answered } from '../../tui/screens/progress/learner.ts'
@@ -25,7 +25,7 @@ const standingOf = events => {
   const { records } = parseJournal(events.map(event => JSON.stringify(event)).join('\n'))
   const progress = progressOfJournal(records, bundledCourse)
   const [{ status }] = allMissesOf(bundledCourse.index, progress)
-  return { status, dueDay: reviewScheduleOf(bundledCourse.index, progress)[0].dueDay }
+  return { status, dueDay: standingInReview(bundledCourse.index, progress).mistakes[0]?.fromDay }
 }
 
 describe.each([

@@ -100,6 +100,11 @@ const overview = part =>
   screen({ kind: 'route-overview', state: { route, part, stop: route.stops.find(({ ask }) => ask) } })
 const card = trial => trial.openPage('cap/misconceptions', 'to-remember').press('x')
 const mistaken = then(quiz, '1 enter enter 1 enter enter 1 enter enter 1 escape')
+const round = trial => {
+  mistaken(trial).press('escape escape')
+  trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
+  return trial.choose('review')
+}
 const progress = trial => mistaken(trial).press('escape escape').choose('progress')
 const mistake = lessonTitle => ({ lessonTitle, question: 'Who?', wrongAnswer: 'Alice', correction: 'Bob' })
 
@@ -178,6 +183,11 @@ export const SCREEN_STATES = {
   'a scorecard': then(fallacies, 'enter 1 escape'),
   'progress without mistakes': choose('progress'),
   'progress with mistakes': progress,
+  'the ideas of a subject': then(progress, 'enter'),
+  'a review with nothing due': choose('review'),
+  'a round': round,
+  'a question in a round': then(round, 'enter'),
+  'the end of a round': then(round, '] ] ] ]'),
   'the record': then(progress, 'tab'),
   'a mistake': then(progress, 'tab enter'),
   'the end of a track': screen({

@@ -7,7 +7,6 @@ import { foldProgress } from '../../../src/course/learner/progress.ts'
 import { progressOfJournal } from '../../../src/course/migrations/progress/convert-journal.ts'
 import { EVENT_VERSIONS } from '../../../src/course/migrations/releases.ts'
 import { DEFAULT_USER_SETTINGS } from '../../../src/course/progress/settings.ts'
-import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import type { Route, RoutePageRef } from '../../../src/course/route/route.ts'
 import { searchOf } from '../../../src/course/search/course-search.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
@@ -254,12 +253,8 @@ export class Trial {
           question: loadQuestion(this.course, effect.questionRef, effect.timesAsked),
         })
         return
-      case 'schedule-review':
-        this.send({
-          type: 'review-scheduled',
-          schedule: reviewScheduleOf(this.course.index, effect.progress),
-          startsReview: effect.startsReview,
-        })
+      case 'count-progress':
+        this.send({ type: 'counts-wanted' })
         return
       case 'load-mistakes':
         this.send({ type: 'mistakes-loaded', mistakes: runToCompletion(loadMistakes(this.course, effect.misses)) })

@@ -1,11 +1,12 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
+import { formatDaysAhead } from '../../../course/events/days.ts'
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
-import { formatNextReview, nextReviewOf } from '../../../course/review/due.ts'
 import type { Mistake } from '../../../course/review/mistakes.ts'
+import { nextReviewOf } from '../../../course/rounds/today.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
-import type { ProgressSource } from '../../../tui/screens/progress/progress-state.ts'
 import type { RecordSection } from '../../../tui/screens/progress/record-lines.ts'
 import { partsOfMistake, titleOfMistake } from '../../../tui/screens/progress/wording.ts'
+import type { LearnerSource } from '../../../tui/screens/review/review.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { describeLessonsRead } from '../../../tui/widgets/screen/progress-marks.ts'
 import { commandLineForPage } from '../../command-lines.ts'
@@ -14,7 +15,7 @@ import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { Achievement } from './achievements.ts'
 import { overviewLines, REPORT_COLUMNS } from './overview-lines.ts'
 
-export interface ProgressReport extends ProgressSource {
+export interface ProgressReport extends LearnerSource {
   readonly unicode: boolean
   /** Like `achievements` and `mistakes`, empty unless the report is whole. */
   readonly record: readonly RecordSection[]
@@ -26,9 +27,9 @@ export interface ProgressReport extends ProgressSource {
   readonly courseFolder: string | null
 }
 
-const nextReviewLines = ({ schedule, nowMs }: ProgressReport): readonly string[] => {
-  const review = nextReviewOf(schedule, nowMs)
-  return review?.inDays ? ['', `${formatNextReview(review)}: netsplit review`] : []
+const nextReviewLines = (report: ProgressReport): readonly string[] => {
+  const review = nextReviewOf(report)
+  return review?.inDays ? ['', `The next review is ${formatDaysAhead(review.inDays)}: netsplit review`] : []
 }
 
 const formatAchievement = ({ id, title, done, total, verb, headline }: Achievement, report: ProgressReport): string => {
@@ -84,7 +85,7 @@ const mistakeSections = ({ mistakes, courseFolder }: ProgressReport): readonly s
 
 const describeWhatAllAdds = ({ course, progress }: ProgressReport): string => {
   const { length } = knowledgeOf(course, progress).openMisses
-  return `Add --all for ${length > 0 ? `the ${formatCount(length, 'mistake')} to put right, and ` : ''}stories, scores and practice.`
+  return `Add --all for ${length > 0 ? `your ${formatCount(length, 'mistake')}, and ` : ''}stories, scores and practice.`
 }
 
 export const formatProgress = (report: ProgressReport): string => {

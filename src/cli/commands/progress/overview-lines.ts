@@ -1,17 +1,14 @@
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
-import { formatCount } from '../../../engine/kernel/plural.ts'
 import type { NextStep } from '../../../tui/screens/home/next-step.ts'
-import { drawGrid, layOutGrid } from '../../../tui/screens/progress/idea-grid.ts'
-import { drawCounts } from '../../../tui/screens/progress/idea-wording.ts'
-import type { ProgressSource } from '../../../tui/screens/progress/progress-state.ts'
-import {
-  describeThingToDo,
-  NEXT_HEADING,
-  type ThingToDo,
-  thingsToDo,
-} from '../../../tui/screens/progress/things-to-do.ts'
+import { formsOfThingToDo, NEXT_HEADING, type ThingToDo, whatNext } from '../../../tui/screens/home/what-next.ts'
+import { ideasOfSubject } from '../../../tui/screens/progress/progress-state.ts'
+import { drawIdeaName, drawLegend, formatTimeLeft } from '../../../tui/screens/progress/subject-words.ts'
+import { describeStates } from '../../../tui/screens/review/idea-marks.ts'
+import type { LearnerSource } from '../../../tui/screens/review/review.ts'
 import { plainText } from '../../../tui/terminal/line.ts'
+import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
 import { createTheme } from '../../../tui/terminal/theme.ts'
+import { stringWidth } from '../../../tui/terminal/width.ts'
 import { lessonsOption } from '../../command-lines.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { shellQuote } from '../../shell-quote.ts'
@@ -34,38 +31,46 @@ const argumentsOfStep = ({ suggestion, sideLesson, entry, list }: NextStep): rea
   return kind === 'stop' || kind === 'closing-quiz' ? ['learn', list.route!.id] : [COMMANDS[kind], id]
 }
 
-const howToDo = (thing: ThingToDo, courseFolder: string | null): string => {
-  const command = (...words: readonly string[]): string =>
-    ['netsplit', ...words.map(word => shellQuote(word))].join(' ') + lessonsOption(courseFolder)
-  switch (thing.kind) {
-    case 'continue':
-      return command(...argumentsOfStep(thing.step))
-    case 'review':
-      return command('review')
-    case 'retry':
-      return 'In the tutor, open Progress and press r.'
-    case 'quiz':
-      return command('quiz', thing.topic.id)
+const commandFor = (thing: ThingToDo, courseFolder: string | null): string => {
+  const words = thing.kind === 'review' ? ['review'] : argumentsOfStep(thing.step)
+  return ['netsplit', ...words.map(word => shellQuote(word))].join(' ') + lessonsOption(courseFolder)
+}
+
+/** A name is never broken, so each row has whole ones. */
+const rowsOfNames = (names: readonly string[]): readonly string[] => {
+  const rows: string[] = []
+  for (const [at, name] of names.entries()) {
+    const text = `${name}${at < names.length - 1 ? ',' : ''}`
+    const longer = `${rows.at(-1)} ${text}`
+    if (rows.length > 0 && stringWidth(longer) <= REPORT_COLUMNS) rows[rows.length - 1] = longer
+    else rows.push(`  ${text}`)
   }
+  return rows
 }
 
 /** What the first screen of Progress shows, with a command for each thing to do. */
 export const overviewLines = (
-  source: ProgressSource,
+  source: LearnerSource,
   unicode: boolean,
   courseFolder: string | null,
 ): readonly string[] => {
-  const { ideas } = knowledgeOf(source.course, source.progress)
+  const states = describeStates(knowledgeOf(source.course, source.progress).ideas)
   const theme = createTheme({ colour: false, unicode })
-  const grid = layOutGrid(ideas, source.course.tracks, { columns: REPORT_COLUMNS, rows: 0 })
-  const things = thingsToDo(source).flatMap(thing => [
-    wrapParagraph(describeThingToDo(thing)),
-    `  ${howToDo(thing, courseFolder)}`,
+  const subjects = source.course.tracks.flatMap(track => {
+    const time = formatTimeLeft(track, source)
+    return [
+      `${sanitizeLine(track.title)}: ${time === 'done' ? time : `${time} left`}`,
+      ...rowsOfNames(ideasOfSubject(track, source).map(idea => plainText(drawIdeaName(idea, source, theme)))),
+    ]
+  })
+  const things = whatNext(source).flatMap(thing => [
+    wrapParagraph(sanitizeLine(formsOfThingToDo(thing)[0]!)),
+    `  ${commandFor(thing, courseFolder)}`,
   ])
   return [
-    underlinedHeading(`Progress: ${formatCount(ideas.length, 'idea')}`),
-    ...(ideas.length === 0 ? [] : [plainText(drawCounts(ideas, theme)), '']),
-    ...drawGrid(grid, source, theme).map(row => plainText(row).trimEnd()),
+    underlinedHeading(`Progress${states && `: ${states}`}`),
+    ...subjects,
+    ...(states === '' ? [] : ['', plainText(drawLegend(theme))]),
     ...(things.length === 0 ? [] : ['', underlinedHeading(NEXT_HEADING), ...things]),
   ]
 }

@@ -1,26 +1,24 @@
-import type { CourseIndex } from '../../../course/catalogue/course.ts'
+import { findLesson } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { lessonToContinue } from '../../../course/learner/next-to-learn.ts'
-import type { Progress } from '../../../course/learner/progress.ts'
-import { routeToContinue } from '../../../course/learner/route-progress.ts'
 import { configDirectory } from '../../../course/progress/config-directory.ts'
 import { journalPath } from '../../../course/progress/load-journal.ts'
 import type { SavedProgress } from '../../../course/progress/saved-progress.ts'
 import { latestLessonScores, weakLessonScores } from '../../../course/quiz/scores.ts'
-import { nextReviewOf } from '../../../course/review/due.ts'
 import { allMissesOf } from '../../../course/review/misses.ts'
-import { reviewScheduleOf } from '../../../course/review/schedule.ts'
-import { currentSuggestion } from '../../../course/review/suggestions.ts'
+import { nextReviewOf } from '../../../course/rounds/today.ts'
 import { runToCompletion } from '../../../engine/kernel/sliced.ts'
-import type { ProgressSource } from '../../../tui/screens/progress/progress-state.ts'
+import { nextStepOf } from '../../../tui/screens/home/next-step.ts'
+import { isDue } from '../../../tui/screens/review/idea-marks.ts'
+import type { LearnerSource } from '../../../tui/screens/review/review.ts'
 import type { CommandContext } from '../../context.ts'
 import type { ProgressReport } from './format-progress.ts'
 
 /** Loaded on demand, because the short report needs neither the screens, nor the labs, nor the text of any question. */
 const detailsOf = async (
   course: Course,
-  source: ProgressSource,
+  source: LearnerSource,
 ): Promise<Pick<ProgressReport, 'record' | 'achievements' | 'mistakes'>> => {
   const { sandboxLabSummariesOf } = await import('../../../course/labs/labs.ts')
   const { loadMistakes } = await import('../../../tui/app/effects/load-question.ts')
@@ -41,7 +39,7 @@ export const progressReportOf = async (
 ): Promise<ProgressReport> => {
   const course = await context.course()
   const { index } = course
-  const source = { course: index, progress, schedule: reviewScheduleOf(index, progress), nowMs: Date.now() }
+  const source = { course: index, progress, nowMs: Date.now() }
   return {
     ...source,
     unicode: context.unicode,
@@ -68,46 +66,47 @@ interface ProgressRecommendations {
   }[]
 }
 
-const nextToLearn = (course: CourseIndex, progress: Progress): ProgressRecommendations['next'] => {
-  const suggestion = currentSuggestion({ course, progress })
+/** As "Continue" has it, but it passes over practice, and names a route instead of a stop on it. */
+const nextToLearn = (source: LearnerSource): ProgressRecommendations['next'] => {
+  const { course, progress } = source
+  const { suggestion, sideLesson, list, entry } = nextStepOf(source)
   const suggested = suggestion?.kind === 'route' || suggestion?.kind === 'lesson' ? suggestion : undefined
-  const route = routeToContinue(course, progress)
-  const next = (route && { id: route.id, title: route.title }) ?? suggested ?? lessonToContinue(course, progress)
+  const lesson = entry?.kind === 'lesson' ? findLesson(course, entry.id) : lessonToContinue(course, progress)
+  const next = suggested ?? sideLesson ?? list.route ?? lesson
   return next === undefined ? null : { id: next.id, title: next.title }
 }
 
-export const recommendationsOf = (course: CourseIndex, progress: Progress): ProgressRecommendations => ({
-  next: nextToLearn(course, progress),
-  weakTopics: weakLessonScores(latestLessonScores(course, progress)).map(({ id, title, right, asked, page }) => ({
-    id,
-    title,
-    right,
-    asked,
-    page: page?.id ?? null,
-  })),
+export const recommendationsOf = (source: LearnerSource): ProgressRecommendations => ({
+  next: nextToLearn(source),
+  weakTopics: weakLessonScores(latestLessonScores(source.course, source.progress)).map(
+    ({ id, title, right, asked, page }) => ({
+      id,
+      title,
+      right,
+      asked,
+      page: page?.id ?? null,
+    }),
+  ),
 })
 
 /** This format is stable: fields may be added, but never changed. */
-export const progressJsonOf = ({
-  course,
-  progress,
-  schedule,
-  nowMs,
-  achievements,
-  mistakes,
-}: ProgressReport): object => {
-  const nextReview = nextReviewOf(schedule, nowMs)
+export const progressJsonOf = (report: ProgressReport): object => {
+  const { course, progress, achievements, mistakes } = report
+  const nextReview = nextReviewOf(report)
   return {
-    ...recommendationsOf(course, progress),
-    nextReview: nextReview && { questions: nextReview.questions.length, inDays: nextReview.inDays },
+    ...recommendationsOf(report),
+    nextReview: nextReview && { questions: nextReview.items.length, inDays: nextReview.inDays },
     achievements: achievements.map(({ id, title, done, total, items }) => ({ id, title, done, total, items })),
     mistakes,
-    ideas: knowledgeOf(course, progress).ideas.map(({ id, name, says, lesson, state }) => ({
-      id,
-      name,
-      says,
-      lesson: lesson.id,
-      state,
+    ideas: knowledgeOf(course, progress).ideas.map(idea => ({
+      id: idea.id,
+      name: idea.name,
+      says: idea.says,
+      lesson: idea.lesson.id,
+      state: idea.state,
+      isDue: isDue(idea, report),
+      solved: idea.pagesWon + idea.rightAnswers,
+      mistakes: idea.openMisses.length,
     })),
   }
 }

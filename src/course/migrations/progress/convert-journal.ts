@@ -30,9 +30,9 @@ const withCurrentPage = (event: ProgressEvent, { lessons }: FormerCourse): Progr
 }
 
 const withQuestionAsAsked = (event: ProgressEvent, { questions }: Differences): ProgressEvent => {
-  if (event.kind !== 'answered' && event.kind !== 'predicted') return event
-  const questionId = event.kind === 'answered' ? event.item : predictionQuestionId(event.prediction)
-  const askedAs = lookup(lookup(questions, event.lesson) ?? {}, questionId)
+  if (event.kind !== 'answered' && event.kind !== 'predicted' && event.kind !== 'reviewed') return event
+  const questionId = event.kind === 'predicted' ? predictionQuestionId(event.prediction) : event.item
+  const askedAs = lookup(lookup(questions, event.kind === 'reviewed' ? event.owner : event.lesson) ?? {}, questionId)
   return askedAs ? { ...event, askedAs } : event
 }
 

@@ -2,6 +2,17 @@ import type { ProgressEvent } from '../../events/progress-event.ts'
 
 const MAX_UTC_OFFSET = 18 * 60
 
+/** Only for these does the day decide anything. */
+const DATED_KINDS = new Set<ProgressEvent['kind']>([
+  'answered',
+  'predicted',
+  'page-read',
+  'lesson-finished',
+  'goal-reached',
+  'puzzle-solved',
+  'tip-used',
+])
+
 const hasOffset = ({ utcOffset }: ProgressEvent): boolean =>
   typeof utcOffset === 'number' && Math.abs(utcOffset) <= MAX_UTC_OFFSET
 
@@ -16,9 +27,7 @@ export const withTimeZones = (events: readonly ProgressEvent[]): readonly Progre
     .toReversed()
     .map(event => {
       if (hasOffset(event)) utcOffset = event.utcOffset
-      // Only for these does the day decide anything.
-      const isDated = event.kind === 'answered' || event.kind === 'predicted'
-      return isDated && event.utcOffset !== utcOffset ? { ...event, utcOffset } : event
+      return DATED_KINDS.has(event.kind) && event.utcOffset !== utcOffset ? { ...event, utcOffset } : event
     })
     .reverse()
 }

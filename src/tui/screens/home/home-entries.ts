@@ -133,14 +133,14 @@ const LOOKING_AROUND: DescribedMenuEntries<HomeRow> = [
 
 /** Undefined until there is something to count. */
 const describeIdeaCount = (ideas: readonly KnownIdea[]): string | undefined => {
-  const state = (['earned', 'met'] as const).find(one => countIdeas(ideas, one) > 0)
-  return state && `${formatCount(countIdeas(ideas, state), 'idea')} ${state}`
+  const state = (['remembered', 'met'] as const).find(one => countIdeas(ideas, one) > 0)
+  return state && `${countIdeas(ideas, state)} ${state}`
 }
 
 const progressEntry = ({ course, progress, areCountsPending }: ScreenContext): DescribedMenuEntry<HomeRow> => {
   const hasNoCount = areCountsPending || progress.lessons.size === 0
   const suffix = hasNoCount ? undefined : describeIdeaCount(knowledgeOf(course, progress).ideas)
-  const about = 'The ideas that you have met and earned, your mistakes, and what is left.'
+  const about = 'The ideas that you have met and remembered, your mistakes, and what is left.'
   return { value: 'progress', label: 'Progress', ...(suffix && { suffix }), about }
 }
 

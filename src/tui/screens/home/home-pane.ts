@@ -1,16 +1,8 @@
-import { findLessonOrChapter, type Track } from '../../../course/catalogue/course.ts'
+import type { Track } from '../../../course/catalogue/course.ts'
+import { formatDaysAhead } from '../../../course/events/days.ts'
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { isBriefSolved, isExercisePassed } from '../../../course/learner/completion.ts'
 import { countPagesOfSubject } from '../../../course/learner/pages-read.ts'
-import { headingOf } from '../../../course/lesson/heading.ts'
-import { whereQuestionIsTaught } from '../../../course/quiz/scores.ts'
-import {
-  describeRightLastTime,
-  formatNextReview,
-  NOTHING_TO_REVIEW,
-  nextReviewOf,
-  QUESTIONS_PER_REVIEW,
-} from '../../../course/review/due.ts'
 import { groupBy } from '../../../engine/kernel/group-by.ts'
 import { lookup } from '../../../engine/kernel/lookup.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
@@ -24,6 +16,8 @@ import { drawProgressBar } from '../../widgets/screen/progress-bar.ts'
 import { describeTrackProgress } from '../../widgets/screen/progress-marks.ts'
 import { incidentMenuEntries, suggestedIncident } from '../incident/incident-entries.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
+import { describeStates } from '../review/idea-marks.ts'
+import { comingReviewOf, NOTHING_TO_REVIEW } from '../review/review.ts'
 import { allRouteLists, formatRouteLength, whomRouteSuits } from '../route/route-entries.ts'
 import { continuePreview } from './continue-preview.ts'
 import { initiallyHighlightedExerciseId } from './exercises.ts'
@@ -66,30 +60,13 @@ const trackRow = (track: Track, { course, progress }: ScreenContext): Words => {
   ])
 }
 
-const reviewRows = ({ course, schedule, nowMs }: ScreenContext): readonly Words[] => {
-  const next = nextReviewOf(schedule, nowMs)
-  if (next === null) return [NOTHING_TO_REVIEW]
-  const topics = next.questions.map(({ ownerId, questionId, isFromOpenedLesson }) => ({
-    ...whereQuestionIsTaught(course, { kind: 'hand-written', ownerId, questionId }),
-    isFromOpenedLesson,
-  }))
-  const headingOfTopic = ({ id, title }: (typeof topics)[number]): string =>
-    headingOf(findLessonOrChapter(course, id) ?? { title })
-  const { questions, inDays } = next
-  const later = schedule.length - questions.length
-  const remark = [
-    describeRightLastTime(questions),
-    questions.length > QUESTIONS_PER_REVIEW && `${QUESTIONS_PER_REVIEW} at a time`,
-    inDays > 0 && later > 0 && `${later} more later`,
-  ]
-    .filter(Boolean)
-    .join('; ')
-  return [
-    `${formatNextReview(next)}${remark && ` (${remark})`}:`,
-    ...[...groupBy(topics, headingOfTopic)]
-      .sort(([, a], [, b]) => Number(b[0].isFromOpenedLesson) - Number(a[0].isFromOpenedLesson) || b.length - a.length)
-      .map(([title, { length }]) => row(title, `${length}`)),
-  ]
+const reviewRows = (context: ScreenContext): readonly Words[] => {
+  const review = comingReviewOf(context)
+  if (review === null) return context.areCountsPending ? [] : [NOTHING_TO_REVIEW]
+  const { inDays, items, minutes } = review
+  if (inDays > 0) return [`Nothing is due. The next review is ${formatDaysAhead(inDays)}.`]
+  const names = new Set(items.map(({ idea, isMistake }) => (isMistake ? 'A question, once more' : idea!.name)))
+  return [`Today, in about ${formatCount(minutes, 'minute')}:`, ...[...names].map(name => row(`  ${name}`, ''))]
 }
 
 const exerciseRows = (context: ScreenContext): readonly Words[] => {
@@ -117,12 +94,11 @@ const incidentRows = (context: ScreenContext): readonly Words[] => {
 }
 
 const progressRows = ({ course, progress }: ScreenContext): readonly Words[] => {
-  const missed = knowledgeOf(course, progress).ideas.filter(({ state }) => state === 'to-put-right')
-  if (missed.length === 0) return []
-  return [
-    `${formatCount(missed.length, 'idea')} to put right:`,
-    ...missed.map(({ name, openMisses }) => row(name, formatCount(openMisses.length, 'mistake'))),
-  ]
+  const { ideas } = knowledgeOf(course, progress)
+  return course.tracks.flatMap(({ title, lessons }) => {
+    const states = describeStates(ideas.filter(({ lesson }) => lessons.includes(lesson)))
+    return states === '' ? [] : [row(title, states)]
+  })
 }
 
 const PREVIEWS: Readonly<Record<Exclude<HomeRow, 'continue'>, Preview>> = {

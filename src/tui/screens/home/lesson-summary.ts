@@ -1,10 +1,10 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
+import { formatDaysAhead } from '../../../course/events/days.ts'
 import { countFinishedLessons } from '../../../course/learner/completion.ts'
 import { type LessonProgress, lessonProgress } from '../../../course/learner/progress.ts'
 import { isChapter, type Lesson } from '../../../course/lesson/lesson.ts'
 import { mainPath } from '../../../course/lesson/main-path.ts'
-import { formatReviewDay, nextReviewOf } from '../../../course/review/due.ts'
-import { isRetry, type QuestionHistory, questionHistories } from '../../../course/review/question-history.ts'
+import { isRetry, questionHistories } from '../../../course/review/question-history.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { resolveLabWithBuiltIns } from '../../../engine/lab/tasks/lab-evaluator.ts'
 import { type Line, line, lineWidth } from '../../terminal/line.ts'
@@ -12,6 +12,7 @@ import type { Theme } from '../../terminal/theme.ts'
 import { aloud, paragraphs, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { drawProgressBar } from '../../widgets/screen/progress-bar.ts'
+import { comingReviewOf } from '../review/review.ts'
 
 const goalIdsOf = ({ pages }: Lesson): readonly string[] => [
   ...new Set(mainPath(pages).flatMap(({ task, skipped }) => (task.kind === 'goal' && !skipped ? task.goals : []))),
@@ -31,19 +32,11 @@ const puzzleLine = ({ puzzle }: Lesson, saved: LessonProgress, { glyph }: Theme)
   return [...line(`${glyph.star} `, 'highlight'), ...line(`puzzle solved${tookTip ? '' : ' without a tip'}`)]
 }
 
-const describeReturn = (
-  missed: readonly QuestionHistory[],
-  right: number,
-  { schedule, nowMs }: ScreenContext,
-): string => {
-  const due = schedule.filter(({ ownerId, questionId }) =>
-    missed.some(miss => miss.ownerId === ownerId && miss.questionId === questionId),
-  )
-  const next = nextReviewOf(due, nowMs)
-  if (next === null || due.length < missed.length) return ''
-  const [one, several] = right === 0 ? ['The question', 'The questions'] : ['The other one', `The other ${due.length}`]
-  const when = next.questions.length === due.length ? formatReviewDay(next.inDays) : 'in your reviews'
-  return `${due.length === 1 ? `${one} comes` : `${several} come`} back ${when}.`
+const describeReturn = (context: ScreenContext): string => {
+  const review = comingReviewOf(context)
+  if (review === null) return ''
+  const when = review.inDays === 0 ? 'is waiting for you' : `is ${formatDaysAhead(review.inDays)}`
+  return `Your next review ${when}, and takes about ${formatCount(review.minutes, 'minute')}.`
 }
 
 /** Names only what was done, so that somebody who skipped the tasks gets no row of zeros. */
@@ -63,9 +56,7 @@ const recordOf = (lesson: Lesson, context: ScreenContext): Words => {
     answered.length === 0 ? [] : line(score),
   ].filter(part => part.length > 0)
   const remark =
-    parts.length === 0
-      ? 'Whenever you want to try it yourself, it is under "Lessons".'
-      : describeReturn(missed, right, context)
+    parts.length === 0 ? 'Whenever you want to try it yourself, it is under "Lessons".' : describeReturn(context)
   const row = parts.flatMap(part => [...line('   '), ...part]).slice(1)
   return stacked(
     ({ columns }) => (parts.length > 1 && lineWidth(row) <= columns ? [row] : parts),

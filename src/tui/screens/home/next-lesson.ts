@@ -1,18 +1,18 @@
 import { allLessons, type LessonSummary } from '../../../course/catalogue/course.ts'
-import { nextUnfinishedLesson } from '../../../course/learner/next-to-learn.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { nextStepOf } from './next-step.ts'
 
 /**
  * Undefined if the home screen comes next. In a workshop, finished lessons are not skipped, so that the class stays
  * together.
  */
-export const lessonToOpenAfter = (
-  { course, progress, workshop }: ScreenContext,
-  id: string,
-): LessonSummary | undefined => {
+export const lessonToOpenAfter = (context: ScreenContext, id: string): LessonSummary | undefined => {
+  const { course, workshop } = context
   const lessons = allLessons(course)
+  if (workshop.role !== 'alone' || course.isWorkshopSelection)
+    return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]
   // A newcomer starts in the first lesson. Without routes to choose from, they have seen no menu yet, so home follows.
-  if (workshop.role === 'alone' && !course.isWorkshopSelection)
-    return id === lessons[0]?.id && course.routes.length === 0 ? undefined : nextUnfinishedLesson(course, progress, id)
-  return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]
+  if (id === lessons[0]?.id && course.routes.length === 0) return undefined
+  const { entry } = nextStepOf(context, id)
+  return lessons.find(lesson => entry?.kind === 'lesson' && lesson.id === entry.id)
 }

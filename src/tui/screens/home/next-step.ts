@@ -6,8 +6,7 @@ import { currentSuggestion } from '../../../course/review/suggestions.ts'
 import type { SuggestionAfterRoute } from '../../../course/route/route.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import {
-  entryAfter,
-  entryOfLesson,
+  entryAfterLesson,
   entryToContinue,
   isPractice,
   type RouteEntry,
@@ -15,7 +14,7 @@ import {
   routeListOf,
 } from '../route/route-list.ts'
 
-type Source = Pick<ScreenContext, 'course' | 'progress'>
+type Source = Pick<ScreenContext, 'course' | 'progress' | 'nowMs'>
 
 export interface NextStep {
   readonly list: RouteList
@@ -26,14 +25,22 @@ export interface NextStep {
   readonly suggestion?: SuggestionAfterRoute
 }
 
-export const nextStepOf = (source: Source): NextStep => {
+/**
+ * What to read or do next, for a lesson's end, home, Progress and the shell. At a lesson's end, pass its id, because
+ * the progress may not say yet that it is done.
+ */
+export const nextStepOf = (source: Source, finishedLesson?: string): NextStep => {
   const { course, progress } = source
-  const suggestion = currentSuggestion(source)
+  const suggestion = finishedLesson === undefined ? currentSuggestion(source) : undefined
   if (suggestion !== undefined) {
     const list = routeListOf(suggestion.kind === 'route' ? suggestion.id : null, source)
     return { list, entry: list.route && entryToContinue(list, source), sideLesson: undefined, suggestion }
   }
   const list = routeListOf(routeToContinue(course, progress)?.id, source)
+  if (finishedLesson !== undefined) {
+    const entry = list.route ? entryToContinue(list, source) : entryAfterLesson(list, finishedLesson, source)
+    return { list, entry, sideLesson: undefined }
+  }
   const isBesideRoute = list.route !== undefined && progress.currentRoute === null
   const lastLesson = findLesson(course, progress.position?.lesson)
   const sideLesson = isBesideRoute && lastLesson === lessonToContinue(course, progress) ? lastLesson : undefined
@@ -52,11 +59,9 @@ export interface ListAfterLesson {
  */
 export const listAfterLesson = (context: ScreenContext, lesson: string): ListAfterLesson | undefined => {
   if (context.workshop.role !== 'alone') return undefined
-  const route = routeToContinue(context.course, context.progress)
-  if (route !== undefined) return { route: route.id }
-  const list = routeListOf(null, context)
-  const next = entryAfter(list, entryOfLesson(list, lesson))
-  return next !== undefined && isPractice(next) ? { route: null, practice: next } : undefined
+  const { list, entry } = nextStepOf(context, lesson)
+  if (list.route !== undefined) return { route: list.route.id }
+  return entry !== undefined && isPractice(entry) ? { route: null, practice: entry } : undefined
 }
 
 /** Whether "Continue" takes up something that the learner has opened before. */

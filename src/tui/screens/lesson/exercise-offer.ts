@@ -18,7 +18,7 @@ export const exerciseOffersOf = (
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseOffer[] => {
   const { lesson } = state
-  if (!isLastPage(state) || quizOfPage(state) !== null) return []
+  if (!isLastPage(state) || lesson.placeInRound || quizOfPage(state) !== null) return []
   const ofLesson = course.exercises.filter(({ after, warmUp }) => after === lesson.id && !warmUp)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !isExercisePassed(id, progress)) ?? exercises[0]

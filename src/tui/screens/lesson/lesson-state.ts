@@ -1,4 +1,4 @@
-import { lessonProgress, type Progress } from '../../../course/learner/progress.ts'
+import { foldProgress, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import { nearestShownPage } from '../../../course/lesson/excerpt.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
@@ -21,7 +21,7 @@ export type LessonState = PageState<TaskState>
 
 export const lessonStateOf = (opened: OpenedPage, progress: Progress): LessonState => ({
   ...opened,
-  task: kindOf(opened).start(opened.task, opened.lesson.id, progress),
+  task: kindOf(opened).start(opened.task, opened.lesson.id, opened.lesson.placeInRound ? foldProgress([]) : progress),
   run: opened.openingRun,
   chosenRow: 0,
   tries: [],

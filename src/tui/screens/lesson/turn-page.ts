@@ -38,6 +38,10 @@ export const progressEventForCurrentPage = (state: LessonState): Extract<NewProg
 /** At either end, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`. */
 export const turnPage = (state: LessonState, delta: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
+  if (lesson.placeInRound)
+    return delta === 1
+      ? { state, leaves: 'back', report: 'skipped' }
+      : { state, notice: 'In the review, a page stands on its own.' }
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = pageToRejoinMainPath(state, delta, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]

@@ -1,15 +1,15 @@
 import { lessonsAndChapters } from '../../../course/catalogue/course.ts'
+import { dayOfEvent } from '../../../course/events/days.ts'
 import type { ProgressEvent } from '../../../course/events/progress-event.ts'
 import { statusInCourse } from '../../../course/learner/completion.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { hasFinishedRoute, timeOfClosingQuiz } from '../../../course/learner/route-progress.ts'
-import { dayOfEvent } from '../../../course/review/due.ts'
 import { pageIndexInRoute } from '../../../course/route/route.ts'
 import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { daysSince, formatDaysAgo } from '../../widgets/screen/days-ago.ts'
-import type { ProgressSource } from './progress-state.ts'
+import type { LearnerSource } from '../review/review.ts'
 
 const VERBS = ['read', 'read part of', 'went back to', 'opened'] as const
 
@@ -20,7 +20,7 @@ interface Reading {
   readonly verb: (typeof VERBS)[number]
 }
 
-const readingsOf = (events: readonly ProgressEvent[], { course, progress }: ProgressSource): readonly Reading[] => {
+const readingsOf = (events: readonly ProgressEvent[], { course, progress }: LearnerSource): readonly Reading[] => {
   const verbOf = (isFinished: boolean, finishedAt: string | null | undefined, hasRead: boolean): Reading['verb'] => {
     if (!isFinished) return hasRead ? 'read part of' : 'opened'
     return finishedAt && finishedAt >= events[0]!.at ? 'read' : 'went back to'
@@ -75,7 +75,7 @@ const describePractice = (events: readonly ProgressEvent[]): readonly string[] =
 }
 
 /** The latest day on which anything was saved. It has no score, which would seem to disagree with a quiz's. */
-export const describeLastVisit = (source: ProgressSource): { readonly when: string; readonly what: string } => {
+export const describeLastVisit = (source: LearnerSource): { readonly when: string; readonly what: string } => {
   const { recentEvents } = source.progress
   const last = recentEvents.at(-1)
   if (last === undefined) return { when: 'Nothing here yet', what: 'What you read and answer will appear here.' }
@@ -90,6 +90,7 @@ export const describeLastVisit = (source: ProgressSource): { readonly when: stri
     ...counted('goal-reached', 'reached', 'goal'),
     ...counted('predicted', 'made', 'prediction'),
     ...counted('answered', 'answered', 'question'),
+    ...(events.some(({ kind }) => kind === 'reviewed') ? ['played a review'] : []),
     ...describePractice(events),
   ]
   const days = daysSince(last.at, source.nowMs)

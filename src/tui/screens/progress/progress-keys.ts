@@ -1,35 +1,41 @@
-import { IDEA_QUIZ_ID, type KnownIdea, knowledgeOf } from '../../../course/ideas/knowledge.ts'
-import { type QuestionOnIdea, questionOnIdea } from '../../../course/ideas/question-on-idea.ts'
+import type { Track } from '../../../course/catalogue/course.ts'
+import { type KnownIdea, knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { statusInCourse } from '../../../course/learner/completion.ts'
-import { QUESTIONS_PER_ROUND, type QuestionRef } from '../../../course/quiz/quiz-topic.ts'
+import { QUESTIONS_PER_ROUND } from '../../../course/quiz/quiz-topic.ts'
 import { RETRY_QUIZ_ID } from '../../../course/quiz/scores.ts'
-import { formatReviewDay } from '../../../course/review/due.ts'
 import type { Miss } from '../../../course/review/misses.ts'
 import { MAX_PROSE_COLUMNS } from '../../terminal/wrap-text.ts'
-import { DIGITS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
+import { LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
 import { CHOOSE, ENTER, ESCAPE, FIRST_OR_LAST, LEAVE, TAB } from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { effectToExplain, type OpenLessonEffect } from '../../widgets/screen/effect.ts'
-import { type KeyRow, type KeyTable, when } from '../../widgets/screen/key-table.ts'
+import { type KeyTable, when } from '../../widgets/screen/key-table.ts'
 import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
 import { type ScrollWindow, scrollKeys, scrollWindowOf } from '../../widgets/screen/scroll.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
+import { type ThingToDo, whatNext } from '../home/what-next.ts'
 import { effectsToLoadQuestion, initialTopicQuizState, type TopicQuizState } from '../quiz/topic-quiz.ts'
-import { ideaAfterKey } from './idea-grid.ts'
-import { gridOf, NEXT_KEY, TEST_KEY } from './idea-lines.ts'
+import { NEXT_KEY } from '../round/round-keys.ts'
+import { extraRound, type Rehearsal, type RoundState } from '../round/round-state.ts'
 import { drawWholeMistake } from './mistake-lines.ts'
-import { litIdeaOf, missesOnOffer, openMistakeOf, type ProgressScreenState } from './progress-state.ts'
+import {
+  ideasOfSubject,
+  litIdeaOf,
+  litSubjectOf,
+  missesOnOffer,
+  openMistakeOf,
+  type ProgressScreenState,
+} from './progress-state.ts'
 import { drawRecord } from './record-lines.ts'
-import { type ThingToDo, thingsToDo } from './things-to-do.ts'
 
-export interface ProgressTransition
-  extends ScreenTransition<ProgressScreenState, { readonly kind: 'quiz'; readonly state: TopicQuizState }> {
-  /** One of the things to do next, for the app to open. */
-  readonly leadsTo?: Exclude<ThingToDo, { readonly kind: 'retry' }>
+type Opened =
+  { readonly kind: 'quiz'; readonly state: TopicQuizState } | { readonly kind: 'round'; readonly state: RoundState }
+
+export interface ProgressTransition extends ScreenTransition<ProgressScreenState, Opened> {
+  /** For the app to open. */
+  readonly leadsTo?: ThingToDo
 }
-
-export const TRY_AGAIN_KEY = 'r'
 
 const MAX_SNIPPET_COLUMNS = 84
 
@@ -43,36 +49,15 @@ export const scrollWindowOfMistake = (state: ProgressScreenState, context: Scree
 export const scrollWindowOfRecord = ({ record }: ProgressScreenState, context: ScreenContext): ScrollWindow =>
   scrollWindowOf(drawRecord(context), context, record?.scrolledRows)
 
-const ask = (
-  state: ProgressScreenState,
-  name: { readonly id: string; readonly title: string },
-  refs: readonly QuestionRef[],
-  { progress }: ScreenContext,
-): ProgressTransition => {
-  const quiz = initialTopicQuizState({ ...name, about: '', handWrittenSets: [], generatedKinds: [] }, progress, refs)
+const tryAgain = (state: ProgressScreenState, misses: readonly Miss[], context: ScreenContext): ProgressTransition => {
+  const refs = misses.flatMap(({ status, ref }) => (status === 'open' ? ref : [])).slice(0, QUESTIONS_PER_ROUND)
+  const topic = { id: RETRY_QUIZ_ID, title: 'Your mistakes again', about: '', handWrittenSets: [], generatedKinds: [] }
+  const quiz = initialTopicQuizState(topic, context.progress, refs)
   return {
     state: { ...state, openMistake: null },
     opens: { kind: 'quiz', state: quiz },
     effects: effectsToLoadQuestion(quiz),
   }
-}
-
-const tryAgain = (state: ProgressScreenState, misses: readonly Miss[], context: ScreenContext): ProgressTransition => {
-  const refs = misses.flatMap(({ status, ref }) => (status === 'open' ? ref : [])).slice(0, QUESTIONS_PER_ROUND)
-  return ask(state, { id: RETRY_QUIZ_ID, title: 'Your mistakes again' }, refs, context)
-}
-
-const whyNoQuestion = (question: QuestionOnIdea): string | null => {
-  if (question.kind === 'ready') return null
-  if (question.kind === 'none') return 'There is no question on this idea.'
-  if (question.kind === 'needs-reading') return 'The questions that are left need more of its lesson.'
-  return `You have seen all its answers. It can be tested again ${formatReviewDay(question.daysToWait)}.`
-}
-
-const test = (state: ProgressScreenState, idea: KnownIdea, context: ScreenContext): ProgressTransition => {
-  const question = questionOnIdea(idea, context)
-  if (question.kind !== 'ready') return { state }
-  return ask(state, { id: IDEA_QUIZ_ID, title: idea.name }, [question.ref], context)
 }
 
 /** An unfinished lesson goes on where it was left. A finished one opens at the idea. */
@@ -95,14 +80,9 @@ const withMistake = (state: ProgressScreenState, index: number, scrolledRows = 0
   state: { ...state, openMistake: { index, scrolledRows } },
 })
 
-const doThing = (state: ProgressScreenState, context: ScreenContext, index: number): ProgressTransition => {
-  const thing = thingsToDo(context)[index]!
-  return thing.kind === 'retry' ? tryAgain(state, openMissesOf(context), context) : { state, leadsTo: thing }
-}
+const NO_MISTAKE_LEFT = 'You have no mistake to try again.'
 
-const NO_MISTAKE_LEFT = 'You have no mistake to put right.'
-
-const TRY_AGAIN = { keys: [TRY_AGAIN_KEY], label: 'try your mistakes again' } as const
+const TRY_AGAIN = { keys: ['r'], label: 'try your mistakes again' } as const
 
 const BACK = { label: 'back', priority: 1 }
 
@@ -143,84 +123,122 @@ const MISTAKE_KEYS: Table = [
 const DO_NEXT: Table[number] = {
   keys: [NEXT_KEY],
   label: 'do what is next',
-  when: (_, context) => thingsToDo(context).length > 0,
-  press: (state, context) => doThing(state, context, 0),
+  when: (_, context) => whatNext(context).length > 0,
+  press: (state, context) => ({ state, leadsTo: whatNext(context)[0]! }),
 }
 
-const RETRY_ALL: KeyRow<ProgressScreenState, ProgressTransition> = {
-  ...TRY_AGAIN,
-  whyNot: (_, context) => openMissesOf(context).length === 0 && NO_MISTAKE_LEFT,
-  press: (state, context) => tryAgain(state, openMissesOf(context), context),
-}
+const hasMistakes = (state: ProgressScreenState, context: ScreenContext): boolean =>
+  missesOnOffer(state, context).length > 0
 
-const OPEN_MISTAKES: KeyRow<ProgressScreenState, ProgressTransition> = {
-  ...ENTER,
-  when: (state, context) => missesOnOffer(state, context).length > 0,
-  press: state => withMistake(state, 0),
-}
+const UP_A_LEVEL = { ...ESCAPE, keys: ['escape', 'backspace'], named: ['escape'], footer: BACK } as const
 
-const showIdeas = (state: ProgressScreenState): ProgressTransition => ({ state: { ...state, record: null } })
+const showSubjects = (state: ProgressScreenState): ProgressTransition => ({
+  state: { ...state, record: null, idea: null },
+})
 
 const RECORD_KEYS: Table = [
   scrollKeys(scrollWindowOfRecord, (state, scrolledRows) => ({ state: { ...state, record: { scrolledRows } } })),
-  { ...OPEN_MISTAKES, footer: { label: 'your mistakes', priority: 1 } },
-  DO_NEXT,
   {
-    keys: DIGITS,
-    label: 'a thing to do next',
-    when: ({ record }, context, digit) => record && Number(digit) <= thingsToDo(context).length,
-    press: (state, context, digit) => doThing(state, context, Number(digit) - 1),
+    ...ENTER,
+    when: hasMistakes,
+    footer: { label: 'your mistakes', priority: 1 },
+    press: state => withMistake(state, 0),
   },
-  RETRY_ALL,
+  {
+    ...TRY_AGAIN,
+    whyNot: (_, context) => openMissesOf(context).length === 0 && NO_MISTAKE_LEFT,
+    footer: 'try them again',
+    press: (state, context) => tryAgain(state, openMissesOf(context), context),
+  },
+  DO_NEXT,
   when(hasIdeas, [
-    { ...TAB, footer: 'ideas', press: showIdeas },
-    { ...ESCAPE, keys: ['escape', 'backspace'], named: ['escape'], footer: BACK, press: showIdeas },
+    { ...TAB, footer: 'subjects', press: showSubjects },
+    { ...UP_A_LEVEL, press: showSubjects },
   ]),
   { ...LEAVE, footer: BACK },
 ]
 
-const ideaOf = (state: ProgressScreenState, context: ScreenContext): KnownIdea => litIdeaOf(state, context)!
+const subjectOf = (state: ProgressScreenState, context: ScreenContext): Track => litSubjectOf(state, context)!
 
-const moveCursor = (state: ProgressScreenState, context: ScreenContext, key: string): ProgressTransition => {
-  const { ideas } = knowledgeOf(context.course, context.progress)
-  // A screen reader has a list in place of the grid.
-  const cursor = context.theme.screenReader
-    ? (cursorAfterKey(withViKeys(key), state.cursor, ideas.length) ?? state.cursor)
-    : ideas.indexOf(ideaAfterKey(key, ideaOf(state, context), gridOf(context)))
-  return { state: { ...state, cursor } }
+/** The idea under the cursor, or else the whole subject. */
+const rehearsalOf = (state: ProgressScreenState, context: ScreenContext): Rehearsal => {
+  const [subject, idea] = [subjectOf(state, context), litIdeaOf(state, context)]
+  if (idea) return { title: idea.name, ideaIds: [idea.id] }
+  return { title: subject.title, ideaIds: ideasOfSubject(subject, context).map(({ id }) => id) }
 }
+
+const whyNoRound = (state: ProgressScreenState, context: ScreenContext): string | false => {
+  const rehearsal = rehearsalOf(state, context)
+  if (extraRound(context, rehearsal).items.length > 0) return false
+  const isMet = knowledgeOf(context.course, context.progress).ideas.some(
+    ({ id, metIn }) => metIn && rehearsal.ideaIds.includes(id),
+  )
+  return isMet ? 'There is nothing else to play on this today.' : 'Take a lesson on this first.'
+}
+
+const moved = (key: string, cursor: number, count: number): number =>
+  cursorAfterKey(withViKeys(key), cursor, count) ?? cursor
 
 const IDEA_KEYS: Table = [
   {
-    ...OPEN_MISTAKES,
-    footer: (state, context) => ({
-      label: ideaOf(state, context).openMisses.length > 0 ? 'mistake' : 'lesson',
-      priority: 1,
+    ...ENTER,
+    footer: { label: 'its lesson', short: 'lesson', priority: 2 },
+    press: (state, context) => ({ state, effects: [effectToOpen(litIdeaOf(state, context)!, context)] }),
+  },
+  {
+    keys: ['m'],
+    label: "an idea's mistakes",
+    whyNot: (state, context) => !hasMistakes(state, context) && 'You have no mistake on this idea.',
+    footer: 'mistakes',
+    press: state => withMistake(state, 0),
+  },
+  {
+    ...CHOOSE,
+    footer: { label: 'choose', priority: -2 },
+    press: (state, context, key) => ({
+      state: { ...state, idea: moved(key, state.idea!, ideasOfSubject(subjectOf(state, context), context).length) },
     }),
   },
+  { ...UP_A_LEVEL, keys: ['escape', 'backspace', 'left'], press: showSubjects },
+]
+
+const SUBJECT_KEYS: Table = [
   {
     ...ENTER,
-    footer: { label: 'lesson', priority: 1 },
-    press: (state, context) => ({ state, effects: [effectToOpen(ideaOf(state, context), context)] }),
+    keys: ['enter', 'right'],
+    named: ['enter'],
+    whyNot: (state, context) =>
+      ideasOfSubject(subjectOf(state, context), context).length === 0 && 'This subject has no ideas.',
+    footer: { label: 'its ideas', priority: 2 },
+    press: state => ({ state: { ...state, idea: 0 } }),
   },
   {
-    keys: [TEST_KEY],
-    label: 'a question on this idea',
-    whyNot: (state, context) => whyNoQuestion(questionOnIdea(ideaOf(state, context), context)),
-    footer: (state, context) => ({ label: 'test me', priority: ideaOf(state, context).openMisses.length > 0 ? -1 : 1 }),
-    press: (state, context) => test(state, ideaOf(state, context), context),
+    ...CHOOSE,
+    footer: { label: 'choose', priority: -2 },
+    press: (state, { course }, key) => ({
+      state: { ...state, subject: moved(key, state.subject, course.tracks.length) },
+    }),
   },
-  { ...RETRY_ALL, footer: 'retry all' },
-  DO_NEXT,
-  {
-    ...TAB,
-    footer: { label: 'stories and scores', short: 'scores', priority: 1 },
-    press: state => ({ state: { ...state, record: { scrolledRows: 0 } } }),
-  },
-  { ...CHOOSE, footer: { label: 'choose', priority: -2 }, press: moveCursor },
-  { keys: LEFT_RIGHT, label: 'choose', inHelp: (_, { theme }) => !theme.screenReader, press: moveCursor },
-  FIRST_OR_LAST,
   { ...LEAVE, footer: BACK },
 ]
 
-export const PROGRESS_KEYS: Table = [when(openMistakeOf, MISTAKE_KEYS, [when(litIdeaOf, IDEA_KEYS, RECORD_KEYS)])]
+const OVERVIEW_KEYS: Table = [
+  when(litIdeaOf, IDEA_KEYS, SUBJECT_KEYS),
+  {
+    keys: ['r'],
+    label: 'play a round on this',
+    whyNot: whyNoRound,
+    footer: { label: 'play a round', short: 'play', priority: 1 },
+    press: (state, context) => ({
+      state,
+      opens: { kind: 'round', state: extraRound(context, rehearsalOf(state, context)) },
+    }),
+  },
+  DO_NEXT,
+  { ...TAB, footer: 'scores', press: state => ({ state: { ...state, record: { scrolledRows: 0 } } }) },
+  FIRST_OR_LAST,
+]
+
+export const PROGRESS_KEYS: Table = [
+  when(openMistakeOf, MISTAKE_KEYS, [when(litSubjectOf, OVERVIEW_KEYS, RECORD_KEYS)]),
+]

@@ -1,22 +1,26 @@
-import { Text } from 'ink'
 import type { ReactNode } from 'react'
+import type { Track } from '../../../course/catalogue/course.ts'
 import { ideaOfQuestion } from '../../../course/ideas/course-ideas.ts'
-import { type KnownIdea, knowledgeOf } from '../../../course/ideas/knowledge.ts'
+import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import type { Miss } from '../../../course/review/misses.ts'
-import { formatCount } from '../../../engine/kernel/plural.ts'
-import { lineWidth, paintLine } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { StyledText } from '../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
 import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
 import { bindKeys } from '../../widgets/screen/key-table.ts'
-import { bodyColumnsOf, layoutOf } from '../../widgets/screen/layout.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
+import { describeStates } from '../review/idea-marks.ts'
 import { NextReview } from '../review/next-review.tsx'
-import { drawIdeas, drawNext } from './idea-lines.ts'
-import { drawCounts } from './idea-wording.ts'
 import { PROGRESS_KEYS, type ProgressTransition, scrollWindowOfMistake, scrollWindowOfRecord } from './progress-keys.ts'
-import { litIdeaOf, missesOnOffer, openMistakeOf, type ProgressScreenState } from './progress-state.ts'
+import {
+  ideasOfSubject,
+  litIdeaOf,
+  litSubjectOf,
+  missesOnOffer,
+  openMistakeOf,
+  type ProgressScreenState,
+} from './progress-state.ts'
+import { subjectWords } from './subject-words.ts'
 
 type Props = ScreenComponentProps<ProgressScreenState>
 
@@ -46,24 +50,16 @@ const RecordScreen = ({ context, state }: Props): ReactNode => {
   )
 }
 
-const IdeasScreen = ({ context, idea }: Props & { readonly idea: KnownIdea }): ReactNode => {
-  const { course, progress, size, theme } = context
-  const { ideas } = knowledgeOf(course, progress)
-  const counts = drawCounts(ideas, theme)
-  const total = formatCount(ideas.length, 'idea')
-  const title = `Progress: ${total}`
-  // The ideas need the blank row under the title, and the row that is kept for a notice.
-  const hasSubtitle = layoutOf(size).paneTopRow > 1 && !theme.screenReader && context.notice === null
-  const next = drawNext(context)
-  const lines = [...(hasSubtitle ? [] : [next]), ...drawIdeas(idea, context)]
+const SubjectsScreen = ({ context, state, subject }: Props & { readonly subject: Track }): ReactNode => {
+  const isOpen = litIdeaOf(state, context) !== undefined
+  const ideas = isOpen ? ideasOfSubject(subject, context) : knowledgeOf(context.course, context.progress).ideas
   return (
     <Screen
       context={context}
-      title={title.length + lineWidth(counts) < bodyColumnsOf(size) ? title : total}
-      indicator={<Text>{paintLine(counts, theme)}</Text>}
-      subtitle={hasSubtitle ? next : undefined}
-      fullWidthLines={lines}
-      keptRows={lines.length}
+      title={isOpen ? `Progress: ${subject.title}` : 'Progress'}
+      status={describeStates(ideas)}
+      indicator={<NextReview context={context} />}
+      words={subjectWords(state, context)}
     />
   )
 }
@@ -71,8 +67,8 @@ const IdeasScreen = ({ context, idea }: Props & { readonly idea: KnownIdea }): R
 const ProgressScreen = (props: Props): ReactNode => {
   const miss = openMistakeOf(props.state, props.context)?.miss
   if (miss !== undefined) return <MistakeScreen {...props} miss={miss} />
-  const idea = litIdeaOf(props.state, props.context)
-  return idea === undefined ? <RecordScreen {...props} /> : <IdeasScreen {...props} idea={idea} />
+  const subject = litSubjectOf(props.state, props.context)
+  return subject === undefined ? <RecordScreen {...props} /> : <SubjectsScreen {...props} subject={subject} />
 }
 
 export const progressDefinition: Define<ProgressScreenState, ProgressTransition> = (state, context) => ({

@@ -1,14 +1,16 @@
+import type { Track } from '../../../course/catalogue/course.ts'
 import { type KnownIdea, knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { allMissesOf, type Miss } from '../../../course/review/misses.ts'
 import type { Mistake } from '../../../course/review/mistakes.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-
-export type ProgressSource = Pick<ScreenContext, 'course' | 'progress' | 'schedule' | 'nowMs'>
+import type { LearnerSource } from '../review/review.ts'
 
 export interface ProgressScreenState {
-  /** The index of the idea under the cursor. */
-  readonly cursor: number
-  /** Set while stories, scores and practice take the place of the ideas. */
+  /** The index of the track under the cursor. */
+  readonly subject: number
+  /** While that subject is open, the index of the idea under the cursor. */
+  readonly idea: number | null
+  /** Set while stories, scores and practice take the place of the subjects. */
   readonly record: { readonly scrolledRows: number } | null
   /** Set while a mistake fills the screen. `index` counts in `missesOnOffer`. */
   readonly openMistake: { readonly index: number; readonly scrolledRows: number } | null
@@ -16,22 +18,29 @@ export interface ProgressScreenState {
   readonly mistakes: readonly Mistake[]
 }
 
-/** The cursor starts on a mistake, or else on an idea that waits to be earned. A course may have no ideas at all. */
+export const ideasOfSubject = ({ lessons }: Track, { course, progress }: LearnerSource): readonly KnownIdea[] =>
+  knowledgeOf(course, progress).ideas.filter(({ lesson }) => lessons.includes(lesson))
+
+/** The cursor starts on the subject that the learner was last in. */
 export const initialProgressState = ({ course, progress }: ScreenContext): ProgressScreenState => {
-  const { ideas, openMisses } = knowledgeOf(course, progress)
-  const candidates = [
-    ideas.findIndex(idea => idea.openMisses.includes(openMisses[0]!)),
-    ...['met', 'unseen'].map(wanted => ideas.findIndex(({ state }) => state === wanted)),
-  ]
-  const record = ideas.length === 0 ? { scrolledRows: 0 } : null
-  return { cursor: candidates.find(index => index >= 0) ?? 0, record, openMistake: null, mistakes: [] }
+  const subject = course.tracks.findIndex(({ lessons }) => lessons.some(({ id }) => id === progress.position?.lesson))
+  return { subject: Math.max(0, subject), idea: null, record: null, openMistake: null, mistakes: [] }
 }
 
-/** Undefined while the record is shown. */
-export const litIdeaOf = (state: ProgressScreenState, { course, progress }: ScreenContext): KnownIdea | undefined =>
-  state.record === null ? knowledgeOf(course, progress).ideas[state.cursor] : undefined
+/** Undefined while the record is shown, as it is in a course without ideas. */
+export const litSubjectOf = (
+  { record, subject }: ProgressScreenState,
+  { course, progress }: ScreenContext,
+): Track | undefined =>
+  record === null && knowledgeOf(course, progress).ideas.length > 0 ? course.tracks[subject] : undefined
 
-/** What enter opens: the open mistakes on an idea or, from the record, every mistake. */
+/** Undefined unless a subject is open. */
+export const litIdeaOf = (state: ProgressScreenState, context: ScreenContext): KnownIdea | undefined => {
+  const subject = litSubjectOf(state, context)
+  return subject && state.idea !== null ? ideasOfSubject(subject, context)[state.idea] : undefined
+}
+
+/** The open mistakes on an idea or, from the record, every mistake. */
 export const missesOnOffer = (state: ProgressScreenState, context: ScreenContext): readonly Miss[] =>
   litIdeaOf(state, context)?.openMisses ?? allMissesOf(context.course, context.progress)
 

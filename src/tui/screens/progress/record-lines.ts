@@ -1,4 +1,5 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
+import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
 import { isBriefSolved, isExercisePassed } from '../../../course/learner/completion.ts'
 import { countPagesOfStop, sumPageCounts } from '../../../course/learner/pages-read.ts'
 import { lessonProgress, type Progress } from '../../../course/learner/progress.ts'
@@ -10,14 +11,13 @@ import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
 import { formatCount } from '../../../engine/kernel/plural.ts'
 import { line } from '../../terminal/line.ts'
 import { sanitizeLine } from '../../terminal/sanitize.ts'
-import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from '../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
 import { countSolvedIncidents } from '../incident/incident-entries.ts'
+import type { LearnerSource } from '../review/review.ts'
 import { describeLastVisit } from './last-visit.ts'
-import type { ProgressSource } from './progress-state.ts'
-import { describeThingToDo, NEXT_HEADING, thingsToDo } from './things-to-do.ts'
 
 /** Empty if no round has been finished. */
 const describeScore = (topic: QuizTopic, progress: Progress): readonly string[] => {
@@ -35,7 +35,7 @@ const describeReading = (route: Route, progress: Progress): string => {
 }
 
 /** The stories, and any other route that the learner has begun or chosen. */
-const describeRoutes = ({ course, progress }: ProgressSource): readonly string[] =>
+const describeRoutes = ({ course, progress }: LearnerSource): readonly string[] =>
   course.routes
     .filter(
       route =>
@@ -49,7 +49,7 @@ const describeRoutes = ({ course, progress }: ProgressSource): readonly string[]
       return `${route.title}: ${remarks.join('; ')}`
     })
 
-const describeQuizzes = ({ course, progress }: ProgressSource): readonly string[] =>
+const describeQuizzes = ({ course, progress }: LearnerSource): readonly string[] =>
   course.tracks.flatMap(track => {
     const scores = [quizTopicOfTrack(track), codeReviewOf(track) ?? []]
       .flat()
@@ -57,7 +57,7 @@ const describeQuizzes = ({ course, progress }: ProgressSource): readonly string[
     return scores.length === 0 ? [] : `${track.title}: ${scores.join('; ')}`
   })
 
-const describePractice = ({ course, progress }: ProgressSource): readonly string[] => {
+const describePractice = ({ course, progress }: LearnerSource): readonly string[] => {
   const counts = {
     puzzle: allLessons(course).filter(({ id }) => lessonProgress(progress, id).solvedUnaided).length,
     exercise: course.exercises.filter(({ id }) => isExercisePassed(id, progress)).length,
@@ -74,7 +74,7 @@ export interface RecordSection {
 }
 
 /** What the learner has done, as against what they know. No section is empty. */
-export const sectionsOfRecord = (source: ProgressSource): readonly RecordSection[] => {
+export const sectionsOfRecord = (source: LearnerSource): readonly RecordSection[] => {
   const { when, what } = describeLastVisit(source)
   return [
     { heading: when, rows: [what] },
@@ -90,8 +90,10 @@ export const drawRecord = (context: ScreenContext): LineBlock => {
     line(heading, 'strong'),
     ...rows.flatMap(row => wrapToWidth(row, columns)),
   ])
-  const things = thingsToDo(context).flatMap((thing, at) =>
-    wrapAfterPrefix(line(`${at + 1} `, 'key'), line(describeThingToDo(thing)), columns),
-  )
-  return joinWithBlankRows([...sections, things.length === 0 ? [] : [line(NEXT_HEADING, 'strong'), ...things]])
+  const { length } = knowledgeOf(context.course, context.progress).openMisses
+  const mistakes = [
+    line('Mistakes', 'strong'),
+    ...wrapToWidth(`You have ${formatCount(length, 'mistake')} to look at.`, columns),
+  ]
+  return joinWithBlankRows([...sections, length === 0 ? [] : mistakes])
 }

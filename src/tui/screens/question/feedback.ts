@@ -1,4 +1,4 @@
-import { CERTAINTY_SURE, type OptionFeedback } from '../../../course/questions/grade.ts'
+import type { OptionFeedback } from '../../../course/questions/grade.ts'
 import { inOneRow, type Line, line, lineWidth, type TextSpan } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { oneOf, paragraphs, spaced, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
@@ -58,21 +58,13 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizStat
   return [...line(lead, 'strong'), ...line(why)]
 }
 
-/** Generated questions never come back in the review. */
-const reviewNoticeOf = (quiz: QuizState): Words =>
-  quiz.feedback?.certainty === CERTAINTY_SURE &&
-  !quiz.feedback.grade.right &&
-  !currentQuizQuestion(quiz).isGenerated &&
-  'You were sure, so this comes back early in your review.'
-
 const explanationsOf = (quiz: QuizState, theme: Theme, hasDigits = true): readonly Words[] =>
   gradedOptionsOf(quiz, theme)
     .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
     .map(option => wrapped(explanationOf(option, quiz), option.prefix.slice(hasDigits ? 0 : -1)))
 
-export const optionExplanations = (quiz: QuizState, theme: Theme): Words =>
-  paragraphs(...explanationsOf(quiz, theme), reviewNoticeOf(quiz))
+export const optionExplanations = (quiz: QuizState, theme: Theme): Words => paragraphs(...explanationsOf(quiz, theme))
 
 export const verdictOf = ({ feedback }: QuizState, { glyph }: Theme): TextSpan =>
   feedback?.grade.right
@@ -97,7 +89,7 @@ export const optionsInPlace = (
     return wrapped(textOf(option), isMultiple ? [number!, ...line(' '), mark!, ...line(' ')] : option.prefix)
   })
   // Digits would look like more options, and one tick and one cross need none.
-  const reasons = explains && paragraphs(...explanationsOf(quiz, theme, isMultiple), reviewNoticeOf(quiz))
+  const reasons = explains && paragraphs(...explanationsOf(quiz, theme, isMultiple))
   return spaced(wrapped(stemOf(quiz)), (isCompact ? stacked : spaced)(...options), reasons)
 }
 
@@ -118,14 +110,13 @@ export const answeredQuestion = (quiz: QuizState, parts: 'options' | 'explanatio
   const all = parts === 'explanations' ? explanationsOf(quiz, theme) : graded.map(wordsOf)
   const explained = (options: readonly GradedOption[]): readonly Words[] =>
     parts === 'explanations' ? all : options.filter(({ showsExplanation }) => showsExplanation).map(wordsOf)
-  const reviewNotice = parts !== 'options' && reviewNoticeOf(quiz)
   const mistakesFirst = graded.toSorted(
     (a, b) => Number(a.right) - Number(b.right) || Number(a.chosen) - Number(b.chosen),
   )
   return oneOf(
-    spaced(question, paragraphs(...all), reviewNotice),
-    stacked(question, ...all, reviewNotice),
-    ...clearQuestionEndings(stemOf(quiz)).map(ending => stacked(wrapped(ending), ...explained(graded), reviewNotice)),
-    stacked([[verdictOf(quiz, theme)]], ...explained(mistakesFirst), reviewNotice),
+    spaced(question, paragraphs(...all)),
+    stacked(question, ...all),
+    ...clearQuestionEndings(stemOf(quiz)).map(ending => stacked(wrapped(ending), ...explained(graded))),
+    stacked([[verdictOf(quiz, theme)]], ...explained(mistakesFirst)),
   )
 }

@@ -1,16 +1,17 @@
+import type { ExplainingPage } from '../../../course/catalogue/course.ts'
 import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
-import { QUESTIONS_PER_ROUND, type QuestionRef } from '../../../course/quiz/quiz-topic.ts'
-import { pickReviewQuestions } from '../../../course/review/due.ts'
+import { CERTAINTY_GUESSED } from '../../../course/questions/grade.ts'
+import { QUESTIONS_PER_ROUND } from '../../../course/quiz/quiz-topic.ts'
+import { whereAnswerIsExplained } from '../../../course/quiz/scores.ts'
 import { jumpToStop, tickStageRun } from '../../../engine/player/playback.ts'
 import { DIGITS, LEFT_RIGHT, stepOf, UP_DOWN } from '../../widgets/key-names.ts'
-import { ENTER, ESCAPE, LEAVE, leave, STATUS_SIGN } from '../../widgets/screen/common-keys.ts'
+import { ENTER, ESCAPE, LEAVE, leave, SKIP, STATUS_SIGN } from '../../widgets/screen/common-keys.ts'
 import type { PracticeScreenContext, ScreenContext } from '../../widgets/screen/context.ts'
 import { effectToExplain } from '../../widgets/screen/effect.ts'
 import { byMode, computed, OTHER, when } from '../../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { answerKeys, describeIdleKeyInQuestion, onCurrentQuestionKey } from '../question/question-keys.ts'
 import { includesAnswerBeingSaved, type QuizState, withGradedAnswer } from '../question/quiz-state.ts'
-import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import { OPENED_ANSWER_KEYS, OPENING_KEYS, type QuizKeys, ROUND, retryKey, SCORECARD_KEYS } from './fallacy-keys.ts'
 import { paginateMissedQuestions } from './missed-questions.ts'
 import { playPredictionRun, withPlayedRun } from './prediction-run.ts'
@@ -18,7 +19,6 @@ import {
   advanceTopicQuiz,
   canStartQuizRound,
   firstTryResults,
-  initialTopicQuizState,
   nextQuestionIndexOf,
   ownerIdOfQuestion,
   startOrResumeQuizRound,
@@ -33,10 +33,6 @@ import {
   watchOwnAnswer,
   watchRightRepair,
 } from './watch-case.ts'
-
-/** Empty unless this is the result of a review, and more questions are due. */
-const nextQuestionsOfReview = (state: TopicQuizState, { schedule, nowMs }: ScreenContext): readonly QuestionRef[] =>
-  state.topic === SPACED_REVIEW_TOPIC && state.currentRef === null ? pickReviewQuestions(schedule, nowMs) : []
 
 const playRun = (state: TopicQuizState): TopicQuizState =>
   state.predictionRun ? { ...state, predictionRun: playPredictionRun(state.predictionRun) } : watchOwnAnswer(state)
@@ -100,13 +96,6 @@ const RESULT_KEYS: QuizKeys = [
   retryKey({ label: 'try the mistakes again', short: 'try again' }),
   START_ROUND,
   {
-    ...ROUND,
-    when: (state, context) => nextQuestionsOfReview(state, context).length > 0,
-    footer: (state, context) => `review ${nextQuestionsOfReview(state, context).length} more`,
-    press: (state, context) =>
-      withQuestionLoading(initialTopicQuizState(state.topic, context.progress, nextQuestionsOfReview(state, context))),
-  },
-  {
     ...ENTER,
     footer(_, { optionCursor, nextOnRoute }) {
       const next = nextOnRoute()
@@ -119,6 +108,8 @@ const RESULT_KEYS: QuizKeys = [
 
 const questionOf = ({ currentQuestionState }: TopicQuizState): QuizState => currentQuestionState!
 
+const isInRound = ({ topic }: TopicQuizState): boolean => topic.placeInRound !== undefined
+
 const answer = (state: TopicQuizState, { progress }: ScreenContext, key: string): Transition => {
   const asked = questionOf(state)
   const next = onCurrentQuestionKey(asked, key, ownerIdOfQuestion(state.currentRef!), progress)
@@ -127,7 +118,9 @@ const answer = (state: TopicQuizState, { progress }: ScreenContext, key: string)
   const events = next.events.map(event =>
     event.kind === 'answered' && state.topic.hasFixedVariant ? { ...event, variant: state.timesAsked } : event,
   )
-  return { state: { ...state, currentQuestionState: next.quiz }, events }
+  const given = isInRound(state) ? events.find(event => event.kind === 'answered') : undefined
+  const report = given && (!given.right ? 'wrong' : given.certainty === CERTAINTY_GUESSED ? 'guessed' : 'right')
+  return { state: { ...state, currentQuestionState: next.quiz }, events, ...(report && { report }) }
 }
 
 const withoutRun = (state: TopicQuizState): Transition => ({ state: { ...state, predictionRun: undefined } })
@@ -168,6 +161,7 @@ const ANSWERED_KEYS: QuizKeys = [
     ],
     explain: [{ ...ENTER, footer: 'explain the answer', press: withoutRun }],
     'move-on': [
+      { ...ENTER, when: isInRound, footer: 'back to the round', press: leave },
       {
         ...ENTER,
         footer: state => (nextQuestionIndexOf(state) === state.questionRefs.length ? 'your score' : 'next question'),
@@ -175,6 +169,27 @@ const ANSWERED_KEYS: QuizKeys = [
       },
     ],
   }),
+]
+
+const pageExplainingMiss = (state: TopicQuizState, { course }: ScreenContext): ExplainingPage | null | undefined =>
+  state.currentQuestionState?.feedback?.grade.right === false ? whereAnswerIsExplained(course, state.currentRef!) : null
+
+/** One question in a round of the review, which has no score of its own. */
+const IN_ROUND_KEYS: QuizKeys = [
+  {
+    ...SKIP,
+    when: ({ currentQuestionState: quiz }) => !quiz?.feedback && !quiz?.answerBeingSaved,
+    footer: { label: 'skip', priority: -1 },
+    press: state => ({ ...leave(state), report: 'skipped' }),
+  },
+  {
+    keys: ['e'],
+    label: 'read the page that explains it',
+    when: pageExplainingMiss,
+    footer: { label: 'read the page', short: 'read' },
+    press: (state, context) => ({ state, effects: [effectToExplain(pageExplainingMiss(state, context)!)] }),
+  },
+  { ...LEAVE, footer: ({ currentQuestionState: quiz }) => !quiz?.feedback && { label: 'back', priority: -2 } },
 ]
 
 const QUESTION_KEYS: QuizKeys = [
@@ -186,6 +201,7 @@ const QUESTION_KEYS: QuizKeys = [
     ],
   ),
   START_ROUND,
+  when(isInRound, IN_ROUND_KEYS),
   {
     ...ESCAPE,
     footer: 'stop for now',

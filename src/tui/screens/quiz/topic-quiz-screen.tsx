@@ -69,6 +69,7 @@ const isFromUnopenedLesson = ({ topic, currentRef }: TopicQuizState, { course, p
 /** A workshop's case is headed by the name that its plan gives it. */
 const describePosition = (state: TopicQuizState, context: ScreenContext): string => {
   const { id, currentRef, questionIndex, questionRefs } = state
+  if (state.topic.placeInRound) return state.topic.placeInRound
   const caseId = id === CASES_TOPIC.id && currentRef?.kind === 'hand-written' ? currentRef.questionId : undefined
   const standIn = context.course.standInCases?.find(({ questionId }) => questionId === caseId)
   if (standIn !== undefined) return `case f${standIn.fallacy}`

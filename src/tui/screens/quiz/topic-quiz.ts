@@ -248,10 +248,9 @@ export const withLoadedQuestion = (
       if (waiting) waiting.question = question
     })
   }
-  const asked = { ...question, isGenerated: ref.kind === 'generated' }
   const timesAsked = state.topic.hasFixedVariant ? 0 : countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
   const id = isRevisiting(state) ? RETRY_QUIZ_ID : state.id
-  const currentQuestionState = startQuiz([asked], { id, timesAsked: [timesAsked] }) ?? null
+  const currentQuestionState = startQuiz([question], { id, timesAsked: [timesAsked] }) ?? null
   return { ...state, currentQuestionState, predictionRun, caseRuns }
 }
 

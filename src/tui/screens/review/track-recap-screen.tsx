@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { describeNextReview } from '../../../course/review/due.ts'
 import type { FirstAttemptMistake } from '../../../course/review/first-mistakes.ts'
 import { type QuestionHistory, questionHistories } from '../../../course/review/question-history.ts'
 import { line } from '../../terminal/line.ts'
@@ -12,6 +11,7 @@ import { bindKeys } from '../../widgets/screen/key-table.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import { type PagedView, stageInView } from '../../widgets/screen/pager.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
+import { describeNextReview } from './review.ts'
 import { TRACK_RECAP_KEYS, TRACK_RECAP_TITLE, type TrackRecapState } from './track-recap.ts'
 
 const summaryOf = (answered: readonly QuestionHistory[]): readonly string[] => {
@@ -21,7 +21,7 @@ const summaryOf = (answered: readonly QuestionHistory[]): readonly string[] => {
   if (missed.length === 0) return [score, 'Nothing here surprised you.']
   return [
     corrected === 0 ? score : `${score} Since then you have got ${corrected} more right.`,
-    'What surprised you comes back in the review.',
+    'What surprised you comes back once in the review.',
   ]
 }
 
@@ -67,7 +67,7 @@ const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackRecapSta
           <StyledText style="dim">{`surprise ${mistakeIndex + 1} of ${mistakes.length}`}</StyledText>
         )
       }
-      notice={context.notice ?? describeNextReview(context.schedule, context.nowMs)}
+      notice={context.notice ?? describeNextReview(context)}
       paged={viewOf(state, context)}
     />
   )

@@ -1,6 +1,6 @@
 import type { Track } from '../../../course/catalogue/course.ts'
 import { isBriefSolved, isExercisePassed, statusInCourse } from '../../../course/learner/completion.ts'
-import { lessonToContinue } from '../../../course/learner/next-to-learn.ts'
+import { hasReadToday, lessonToContinue, nextUnfinishedLesson } from '../../../course/learner/next-to-learn.ts'
 import { countPagesOfLesson, countPagesOfStop, type PageCount } from '../../../course/learner/pages-read.ts'
 import {
   countQuizAnswers,
@@ -215,13 +215,29 @@ export const labelOfEntry = ({ kind, title }: RouteEntry): string => {
 export const labelOfStepTo = (entry: RouteEntry): string =>
   isPractice(entry) ? `your plan, with ${labelOfEntry(entry)}` : labelOfEntry(entry)
 
+/** In the whole course: the practice that belongs to the lesson, or else the next lesson that is not done. */
+export const entryAfterLesson = (
+  list: RouteList,
+  lesson: string,
+  { course, progress }: Source,
+): RouteEntry | undefined => {
+  const following = entryAfter(list, entryOfLesson(list, lesson))
+  if (following !== undefined && isPractice(following)) return following
+  return entryOfLesson(list, nextUnfinishedLesson(course, progress, lesson)?.id)
+}
+
 /** Where the learner is in a list. Undefined at its end. */
-export const entryToContinue = (list: RouteList, source: Source): RouteEntry | undefined => {
-  const { course, progress } = source
-  if (list.route !== undefined) return entryToContinueOn(list, list.route, source)
+export const entryToContinue = (
+  list: RouteList,
+  source: Source & Pick<ScreenContext, 'nowMs'>,
+): RouteEntry | undefined => {
+  const { course, progress, nowMs } = source
+  const shown = hasReadToday(progress, nowMs)
+    ? list
+    : { ...list, entries: list.entries.filter(entry => !isPractice(entry)) }
+  if (list.route !== undefined) return entryToContinueOn(shown, list.route, source)
   const [last, next] = [progress.position?.lesson, lessonToContinue(course, progress)?.id].map(id =>
     entryOfLesson(list, id),
   )
-  const following = last === undefined || last === next ? undefined : entryAfter(list, last)
-  return following !== undefined && isPractice(following) ? following : next
+  return last === undefined || last === next ? next : entryAfterLesson(shown, last.id, source)
 }

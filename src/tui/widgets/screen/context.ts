@@ -4,7 +4,6 @@ import type { PageLink } from '../../../course/catalogue/page-links.ts'
 import type { GlossaryEntry } from '../../../course/glossary/glossary.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
 import type { UserSettings } from '../../../course/progress/settings.ts'
-import type { ScheduledQuestion } from '../../../course/review/due.ts'
 import type { CourseSearch } from '../../../course/search/course-search.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import type { KeyDescription } from '../key-names.ts'
@@ -40,9 +39,9 @@ export interface ScreenContext {
   /** Empty until a screen needs it. */
   readonly atlas: readonly AtlasSystem[]
   readonly progress: Progress
-  /** The review's schedule. Empty until after the first frame, and recomputed after each answer. */
-  readonly schedule: readonly ScheduledQuestion[]
-  /** True from the start until the first `schedule` is there. */
+  /** With `--fresh` or `--projector`, no progress is saved. */
+  readonly isFresh?: boolean
+  /** True until the first frame is drawn. Whatever takes the whole journal into account has to wait for that. */
   readonly areCountsPending?: boolean
   readonly settings: UserSettings
   readonly hasExplicitExerciseFolder?: boolean

@@ -1,7 +1,7 @@
-import { reviewDayOf } from '../../../course/review/due.ts'
+import { dayAt } from '../../../course/events/days.ts'
 
 /** In calendar days. `at` is an ISO 8601 time. */
-export const daysSince = (at: string, nowMs: number): number => Math.max(0, reviewDayOf(nowMs) - reviewDayOf(at))
+export const daysSince = (at: string, nowMs: number): number => Math.max(0, dayAt(nowMs) - dayAt(Date.parse(at)))
 
 export const formatDaysAgo = (days: number): string => ['today', 'yesterday'][days] ?? `${days} days ago`
 

@@ -20,6 +20,10 @@ export interface LessonRequest {
    */
   readonly route?: { readonly id: string | null; readonly page: string }
   readonly isLookUp?: boolean
+  /** For a look-up that is an item of the review. */
+  readonly placeInRound?: string
+  /** For such an item, by how many places the choices of its machine are rotated. */
+  readonly choiceShift?: number
   /** For a look-up after a mistake, which goes straight to the words that explain it. */
   readonly explanation?: ExplainingPage
 }
@@ -48,7 +52,7 @@ export type AppEffect =
   | { readonly type: 'load'; readonly content: LazyContent }
   /** Loads a question from its lesson, or generates it by simulating a run. */
   | { readonly type: 'load-question'; readonly questionRef: QuestionRef; readonly timesAsked: number }
-  | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
+  | { readonly type: 'count-progress' }
   | { readonly type: 'load-mistakes'; readonly misses: readonly Miss[] }
   /** `next` is the lesson to open after the recap. */
   | {

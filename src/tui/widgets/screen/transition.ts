@@ -1,4 +1,4 @@
-import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
+import type { ItemOutcome, NewProgressEvent } from '../../../course/events/progress-event.ts'
 import type { WorkshopState } from '../workshop-state.ts'
 import type { AppEffect } from './effect.ts'
 import type { Pane } from './layout.ts'
@@ -9,6 +9,8 @@ export interface ScreenTransition<State, OpenedScreen = never> {
   readonly notice?: string | null
   readonly focus?: Pane
   readonly events?: readonly NewProgressEvent[]
+  /** How an item of the review is going, for the round that opened this screen. */
+  readonly report?: ItemOutcome
   readonly effects?: readonly AppEffect[]
   /** A run code to copy to the clipboard and to show in the share dialogue. */
   readonly runCodeToShare?: string

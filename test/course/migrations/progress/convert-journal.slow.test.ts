@@ -12,7 +12,7 @@ import { EVENT_VERSIONS } from '../../../../src/course/migrations/releases.ts'
 import { editionOf } from '../../../../src/course/migrations/route-editions.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
 import { allMissesOf } from '../../../../src/course/review/misses.ts'
-import { reviewScheduleOf } from '../../../../src/course/review/schedule.ts'
+import { standingOf } from '../../../../src/course/rounds/standing.ts'
 import { findRoute, pagesOfRoute } from '../../../../src/course/route/route.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { loadMistakes } from '../../../../src/tui/app/effects/load-question.ts'
@@ -151,7 +151,7 @@ describe('a mistake of an earlier release', () => {
 
   it('comes back in the review after its question is dropped, but only until it is put right', () => {
     const inReview = journal =>
-      reviewScheduleOf(dropped.index, progressOfJournal(journal, dropped)).map(({ questionId }) => questionId)
+      standingOf(dropped.index, progressOfJournal(journal, dropped)).mistakes.map(({ id }) => id)
     const later = { ...answered(true), quiz: 'review', id: 'new', at: '2030-01-01T00:00:00.000Z', ...EVENT_VERSIONS }
     expect(inReview(events)).toEqual([prediction.id, question.id])
     expect(inReview([...events, later])).toEqual([prediction.id])

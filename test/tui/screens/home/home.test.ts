@@ -228,12 +228,10 @@ test('home, progress and the README agree on every count', async () => {
     expect(readme).toContain(`| ${list.title} | ${formatRouteLength(list)} |`)
 })
 
-test.each([
-  ['exercises', 'no exercise'],
-  ['review', 'Nothing to review yet'],
-])('the row for %s says so if it has nothing to open', (value, notice) => {
-  const trial = new Trial(bareCourse).choose(value)
-  expect([trial.screen.kind, trial.model.notice]).toEqual(['home', expect.stringContaining(notice)])
+test('the rows for exercises and the review say so if they have nothing to open', () => {
+  const trial = new Trial(bareCourse).choose('exercises')
+  expect([trial.screen.kind, trial.model.notice]).toEqual(['home', expect.stringContaining('no exercise')])
+  expect(text(trial.choose('review'))).toContain('Nothing to review yet')
 })
 
 test('home names the page to continue with, and "Lessons" opens at its track', () => {
@@ -247,8 +245,8 @@ test('home names the page to continue with, and "Lessons" opens at its track', (
 
 test('enter opens a review that is due, and after it goes on with the course', () => {
   const trial = withEvents(new Trial(courseWithoutStories), takingRoute(courseWithoutStories.index.routes[0]))
-  expect(text(trial)).toMatch(/› Review +1 due today.*✓ The essentials/s)
-  expect(trial.choose(trial.screen.highlighted).screen.state.id).toBe('review')
+  expect(text(trial.send({ type: 'counts-wanted' }))).toMatch(/› Review +\d min today.*✓ The essentials/s)
+  expect(trial.choose(trial.screen.highlighted).screen.kind).toBe('round')
   expect(text(trial.press('escape'))).toContain('› Next: A tour of the fallacies')
 })
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { knowledgeOf } from '../../../../src/course/ideas/knowledge.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
+import { isSimulated } from '../../../../src/course/rounds/items.ts'
 import { findRoute, pagesOfRoute } from '../../../../src/course/route/route.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
@@ -44,16 +46,16 @@ describe('after a story', () => {
     const finished = [...firstDay, ...on(1, { kind: 'lesson-finished', lesson: 'cap/consistency' })]
     expect(text(homeOn(1, firstDay).choose('course'))).toContain('\n 49 lessons. About')
     expect(text(homeOn(1, finished).choose('course'))).toContain('\n 1 of 49 lessons read. About')
-    expect(text(homeOn(1, finished).choose('progress'))).toMatch(/CAP ─+ 5 lessons left/)
+    expect(text(homeOn(1, finished).choose('progress').press('down'))).toMatch(/CAP has .* 5 lessons are left/)
     for (const screen of ['tracks', 'routes', 'progress', 'course'])
       expect(text(homeOn(1, firstDay).choose(screen))).not.toMatch(/\b0 of|of \d{3} pages/)
   })
 
   test.each([essentials, tour])('home and progress suggest the first open question of "$title"', story => {
     const journal = on(0, ...reading(story), ...answering(story.questions, story.id, () => true))
-    const [{ id, ask, title }] = story.next
+    const [{ id, ask }] = story.next
     expect(preview(homeOn(0, journal), 'continue')).toContain(ask)
-    expect(text(homeOn(0, journal).choose('progress'))).toContain(`Next (n): Start "${title}"`)
+    expect(text(homeOn(0, journal).choose('progress'))).toContain(`Next (n): ${ask}`)
     expect(homeOn(0, journal).choose('continue').lesson.lesson.id).toBe(id)
   })
 
@@ -67,7 +69,7 @@ describe('after a story', () => {
     test('home and progress suggest the next open question', () => {
       const trial = () => homeOn(1, [...firstDay, ...on(1, ...finishing(first.id))])
       expect(preview(trial(), 'continue')).toContain(second.ask)
-      expect(text(trial().choose('progress'))).toContain(`Then: Start "${second.title}"`)
+      expect(rightPane(trial().choose('review').press('] ] ] ]'), 0)).toContain(`Next (n): ${second.ask}`)
       expect(trial().choose('continue').lesson.lesson.id).toBe(second.id)
     })
 
@@ -80,13 +82,14 @@ describe('after a story', () => {
 
   test('the tour and the lessons share one row for each fallacy', () => {
     const journal = on(0, ...reading(tour), ...answering(tour.questions, tour.id, () => false))
-    const rows = text(homeOn(0, journal).choose('progress')).match(/(?<=✗ )\d(?= ".*" *$)/gm)
+    const { ideas } = knowledgeOf(course.index, homeOn(0, journal).model.progress)
+    const rows = ideas.flatMap(({ lesson, openMisses }) => (openMisses.length > 0 ? (lesson.fallacy ?? []) : []))
     expect(rows.join('')).toBe('12345678')
   })
 
   test('every screen says that a subject was met, and none that its lessons are begun', () => {
-    expect(text(homeOn(1, firstDay).choose('progress'))).toMatch(
-      /CAP ─+ 6 lessons left.*\n +☆ Linearizability +☆ Availability/,
+    expect(text(homeOn(1, firstDay).choose('progress').press('down'))).toMatch(
+      /CAP has 6 ideas: \d met\. 6 lessons are left/,
     )
     const trial = homeOn(1, firstDay)
     expect(text(trial)).toMatch(/Lessons +1 begun, 48 new/)
@@ -97,8 +100,12 @@ describe('after a story', () => {
   })
 
   test("a chapter's mistakes count for the ideas that its pages name", () => {
-    const shown = text(homeOn(1, firstDay).choose('progress'))
-    expect(shown.match(/✗ [A-Z]\w+/g).sort()).toEqual(['✗ Idempotency', '✗ Split', '✗ Stale'])
+    const { ideas } = knowledgeOf(course.index, homeOn(1, firstDay).model.progress)
+    expect(ideas.flatMap(({ name, openMisses }) => openMisses.map(() => name)).sort()).toEqual([
+      'Idempotency',
+      'Split brain',
+      'Stale reads',
+    ])
   })
 
   test('the lists say why the lesson with which it began is unfinished', () => {
@@ -122,13 +129,6 @@ describe('after a story', () => {
     expect(preview(homeOn(1, passed), 'exercises')).toMatch(/Next: (?!Pay once)/)
   })
 
-  test('the code review is suggested only once the learner has read about the fallacies', () => {
-    const suggests = journal =>
-      text(homeOn(2, journal).choose('progress').press('tab')).includes('Take the code review')
-    const twoChapters = [...firstDay, ...on(1, ...reading(tour, tour.stops.slice(0, 2)))]
-    expect([[], firstDay, secondDay, twoChapters].map(suggests)).toEqual([false, false, false, true])
-  })
-
   test('its last page has a filled dot for each chapter', () => {
     const { length } = tour.stops
     const trial = homeOn(0, []).openRoute(tour, pagesOfRoute(tour).at(-1))
@@ -137,30 +137,15 @@ describe('after a story', () => {
 })
 
 describe('the review', () => {
-  test.each([
-    ['essentials', 0, '1 to review tomorrow'],
-    ['essentials', 2, '3 to review tomorrow (2 from earlier)'],
-    ['fallacies/code-review', 2, '3 to review tomorrow (2 from earlier)'],
-  ])('after one mistake in %s and %i before it, the result says "%s"', (topic, count, expected) => {
-    const earlier = on(0, ...answering(tour.questions.slice(0, count), 'other', () => false))
-    const { rows } = answer(openTopic(homeOn(0, earlier), topic), at => at > 0)
-    expect(rows[0].trim().split(/ {2,}/).at(-1)).toBe(expected)
+  test.each(['essentials', 'fallacies/code-review'])('is announced by the result of %s', topic => {
+    const { rows } = answer(openTopic(homeOn(0, []), topic), at => at > 0)
+    expect(rows[0].trim().split(/ {2,}/).at(-1)).toBe('review: tomorrow')
   })
 
-  test('says that what was right comes back too', () => {
-    expect(preview(homeOn(1, secondDay), 'review')).toContain('1 to review tomorrow (2 more later):')
-    expect(preview(homeOn(22, secondDay), 'review')).toContain('3 to review today (2 were right last time):')
-    expect(text(homeOn(22, secondDay).choose('progress').press('tab'))).toContain(
-      'Review 3 questions (2 were right last time)',
-    )
-    expect(preview(homeOn(1, firstDay), 'review')).toContain('3 to review today:')
-  })
-
-  test('speaks of guesses only to somebody who has marked one, and does not call a lucky one right', () => {
-    expect(preview(homeOn(1, firstDay), 'review')).not.toContain('guess')
-    const [{ ownerId, questionId }] = essentials.questions
-    const guessed = on(0, answered(ownerId, questionId, true, { certainty: 1 }))
-    expect(preview(homeOn(1, guessed), 'review')).toMatch(/mark as a guess.* 1 to review today:/)
+  test('has three ideas of the story, one of its mistakes and a simulation', () => {
+    const { items } = homeOn(1, firstDay).choose('review').screen.state
+    expect(items.map(({ isMistake = false }) => isMistake)).toEqual([true, false, false, false])
+    expect(items.some(isSimulated)).toBe(true)
   })
 })
 
@@ -177,7 +162,7 @@ describe('three weeks later', () => {
   })
 
   test('the recap and the reminder on the page outlast the review', () => {
-    const trial = answer(homeOn(22, secondDay).choose('review'), () => true).press('enter')
+    const trial = homeOn(22, secondDay).choose('review').press('] ] ] ] enter')
     expect(preview(trial, 'continue')).toContain(recap)
     expect(text(trial)).not.toContain('last here')
     expect(text(trial.choose('continue'))).toContain('You stopped here 21 days ago. Backspace shows')

@@ -7,10 +7,9 @@ import { allMissesOf } from '../../../../src/course/review/misses.ts'
 import { describeMisses } from '../../../../src/course/review/mistakes.ts'
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { loadMistakes, loadQuestion } from '../../../../src/tui/app/effects/load-question.ts'
-import { drawIdeas } from '../../../../src/tui/screens/progress/idea-lines.ts'
 import { drawWholeMistake } from '../../../../src/tui/screens/progress/mistake-lines.ts'
+import { ideasOfSubject } from '../../../../src/tui/screens/progress/progress-state.ts'
 import { plainText } from '../../../../src/tui/terminal/line.ts'
-import { layoutOf } from '../../../../src/tui/widgets/screen/layout.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { ASCII, answered, openProgress, predicted, progressOf } from './learner.ts'
 
@@ -96,16 +95,22 @@ test.each([
   [80, 24],
   [120, 40],
 ])('at %ix%i, every idea fits the screen, and every mistake can be read whole', (columns, rows) => {
-  const { model } = openProgress(course, progress, { columns, rows }, ASCII)
-  const room = { columns: columns - 2, rows: layoutOf(model.size).rows }
+  const trial = openProgress(course, progress, { columns, rows }, ASCII)
+  const room = { columns: columns - 2 }
   const squeeze = text => text.replace(/\s/g, '')
   const { ideas } = knowledgeOf(course.index, progress)
   expect(ideas.flatMap(({ openMisses }) => openMisses)).toHaveLength(mistakes.length)
-  for (const idea of ideas) {
-    const lines = drawIdeas(idea, model).map(plainText)
-    expect(lines.length, idea.id).toBeLessThanOrEqual(rows - 3)
-    expect(lines.filter(row => row.length > room.columns)).toEqual([])
-    expect(lines.filter(row => row.includes(`>x ${idea.name}`))).toHaveLength(1)
+  for (const track of course.index.tracks) {
+    trial.press('enter')
+    for (const { name } of ideasOfSubject(track, trial.model)) {
+      expect(
+        trial.rows.filter(row => row.includes(`> o ${name.slice(0, 20)}`)),
+        name,
+      ).toHaveLength(1)
+      expect(squeeze(trial.rows.join('')), name).toMatch(/mistakes?tolookat\./)
+      trial.press('down')
+    }
+    trial.press('escape down')
   }
   for (const mistake of mistakes) {
     const lines = drawWholeMistake(mistake, room.columns, ASCII).map(plainText)

@@ -1,6 +1,5 @@
 import { foldProgress } from '../../../../src/course/learner/progress.ts'
 import { EVENT_VERSIONS } from '../../../../src/course/migrations/releases.ts'
-import { effectsToScheduleReview } from '../../../../src/tui/screens/review/review.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { Trial } from '../../app/trial.ts'
 
@@ -26,7 +25,7 @@ export const on = (day, ...events) =>
 export const homeOn = (course, day, journal, size = undefined, theme = undefined) => {
   const trial = new Trial(course, size, theme)
   trial.model = { ...trial.model, nowMs: noonOf(day, 200).getTime() }
-  return trial.withJournal(journal).perform(effectsToScheduleReview(trial.model))
+  return trial.withJournal(journal).send({ type: 'counts-wanted' })
 }
 
 export const answered = (lesson, item, right, changes = {}) => ({

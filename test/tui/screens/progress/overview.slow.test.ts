@@ -6,7 +6,7 @@ import { netsplit } from '../../../cli/session.ts'
 import { released } from '../../../compatibility/samples.ts'
 import { freshHome } from '../../../course/progress/home.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
-import { answer, openTopic } from '../quiz/answering.ts'
+import { openTopic } from '../quiz/answering.ts'
 import { answered, homeOn as homeOfCourse, noonOf, on } from './learner.ts'
 
 const trialOn = (...rest) => homeOfCourse(course, ...rest)
@@ -76,72 +76,53 @@ describe('what next', () => {
     ...wrongIn('cap/consistency', 1),
     ...wrongIn('base/tunable-consistency', 2),
   )
-  const ownersAsked = trial => trial.screen.state.questionRefs.map(({ ownerId }) => ownerId)
+  const nextOn = (day, journal) => trialOn(day, journal).choose('progress')
 
-  test('1 opens what "Continue" opens on the home screen', () => {
-    const [here, home] = [overview(0, mistakes).press('1'), trialOn(0, mistakes).choose('continue')]
+  test('n opens what "Continue" opens on the home screen', () => {
+    const [here, home] = [nextOn(0, mistakes).press('n'), trialOn(0, mistakes).choose('continue')]
     expect(here.rows).toEqual(home.rows)
     expect(here.lesson.lesson.id).toBe('cap/consistency')
   })
 
-  test('counts the mistakes from unopened lessons too, and leaves them for last', () => {
-    const trial = overview(0, mistakes)
-    expect(text(trial)).toContain('2 Retry 3 mistakes (2 from lessons that you have not opened)')
-    expect(ownersAsked(trial.press('2'))[0]).toBe('cap/consistency')
-    expect(text(answer(trial, () => true).press('enter'))).not.toContain('Retry')
-  })
-
-  test('offers the review first once it is due', () => {
-    const trial = overview(1, mistakes)
-    expect(text(trial)).toMatch(/1 Review 3 questions \(2 from lessons that you have not opened\) *\n 2 Continue/)
-    expect(ownersAsked(trial.press('1'))).toEqual([
+  test('is the review once that is due, with the mistakes from opened lessons first', () => {
+    const trial = nextOn(1, mistakes)
+    expect(text(trial)).toMatch(/Next \(n\): Play today's review \(\d min\)/)
+    expect(trial.press('n').screen.state.items.map(({ owner }) => owner)).toEqual([
       'cap/consistency',
-      'base/tunable-consistency',
       'base/tunable-consistency',
     ])
   })
 
-  test('offers a quiz until it is taken, and then says what its score is of', () => {
-    const trial = overview(0, on(0, ...read('fallacies/reliable'), ...read('fallacies/latency')))
-    answer(trial.press('2'), () => true, 3).press('escape escape')
-    expect(text(trial)).toContain('2 Finish the code review on "The eight fallacies" (5 questions left)')
-    answer(trial.press('2'), () => true).press('escape')
-    expect(text(trial)).toContain('The eight fallacies: code review 8 of 8 right')
-    expect(text(trial)).not.toMatch(/^ 2 /m)
-    answer(openTopic(trial, 'fallacies/code-review'), () => true, 1).press('escape escape')
-    expect(text(trial)).toContain('Finish your new code review')
+  test('offers a lesson by its question', () => {
+    expect(flat(nextOn(0, on(0, ...finished('cap/consistency'))))).toContain(
+      `Next (n): ${course.lesson('cap/availability').question}`,
+    )
   })
 
-  test('prefers a quiz on a subject that the learner has studied', () => {
-    const trial = overview(0, on(0, ...finished('cap/consistency'), ...finished('cap/availability')))
-    expect(text(trial)).toContain('2 Take the quiz on "CAP"')
-    expect(trial.press('9').screen.kind).toBe('progress')
-    expect(trial.press('2').screen.state.id).toBe('cap#1')
+  test.each([
+    ['cap/cp-or-ap', /Exercise: /, 'cap/the-ca-myth'],
+    ['cap/misconceptions', /Quiz: CAP/, 'pacelc/latency-or-consistency'],
+  ])('offers the practice after %s on that day, and the next lesson from then on', (lesson, practice, next) => {
+    const journal = on(0, ...finished(lesson))
+    expect(trialOn(0, journal).rows[2]).toMatch(practice)
+    expect(nextOn(0, journal).rows[2]).toMatch(practice)
+    expect(trialOn(1, journal).choose('continue').lesson.lesson.id).toBe(next)
   })
 })
 
 describe('with the progress that a release saved', () => {
-  test.each([
-    [80, 24],
-    [100, 14],
-  ])('all three things to do can be brought into view at %ix%i', (columns, rows) => {
-    const shown = text(overview(30, savedBy('progress.jsonl'), { columns, rows }).press('end'))
-    expect(shown).toMatch(/^ 1 Review.*^ 2 .*^ 3 Take/ms)
-  })
-
   test('a round keeps its score and its place', () => {
     const trial = overview(30, savedBy('quizzes.jsonl'))
     expect(text(trial)).toContain('last quiz 7 of 10 right')
-    expect(trial.press('3 enter').rows[0]).toContain('question 5 of 10')
+    expect(openTopic(trial, 'fallacies').press('enter').rows[0]).toContain('question 5 of 10')
   })
 
-  test.each(['progress.jsonl', 'quizzes.jsonl'])('the command names the same things to do for %s', async name => {
+  test.each(['progress.jsonl', 'quizzes.jsonl'])('the command names what "Continue" does for %s', async name => {
     const directory = freshHome()
     mkdirSync(directory, { recursive: true })
     writeFileSync(join(directory, 'progress.jsonl'), readFileSync(released('6d55a2ee', name)))
     const { out } = await netsplit(['progress'], { env: { NETSPLIT_CONFIG_DIR: directory } })
-    const things = text(overview(30, savedBy(name)).press('end')).match(/(?<=^ [23] ).*/gm)
-    expect(things).toHaveLength(2)
-    for (const thing of things) expect(out).toContain(`\n${thing.trimEnd()}\n  netsplit `)
+    const { lesson } = trialOn(30, savedBy(name)).choose('continue').lesson
+    expect(out).toContain(`\n  netsplit learn ${lesson.id}\n`)
   })
 })

@@ -1,14 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { ideasOf } from '../../../../src/course/ideas/course-ideas.ts'
-import { knowledgeOf } from '../../../../src/course/ideas/knowledge.ts'
 import { loadLabByName } from '../../../../src/course/labs/labs.ts'
 import { questionAsWorded } from '../../../../src/course/migrations/question-as-worded.ts'
-import { reviewScheduleOf } from '../../../../src/course/review/schedule.ts'
-import { ideaAfterKey } from '../../../../src/tui/screens/progress/idea-grid.ts'
-import { drawIdeas, gridOf } from '../../../../src/tui/screens/progress/idea-lines.ts'
-import { plainText } from '../../../../src/tui/terminal/line.ts'
+import { standingOf } from '../../../../src/course/rounds/standing.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { formatStudyTime } from '../../../../src/tui/widgets/screen/progress-marks.ts'
+import { takingLesson } from '../../../course/rounds/simulated-learner.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
 import { answer } from '../quiz/answering.ts'
@@ -25,18 +22,19 @@ const reviewed = changes => answered(LESSON, 'prediction:behind', true, { quiz: 
 const text = trial => trial.rows.join('\n')
 const flat = trial => trial.rows.join(' ').replace(/\s+/g, ' ')
 const overview = (events, ...rest) => openProgress(course, progressOf(events), ...rest)
-const open = (events, ...rest) => overview(events, ...rest).press('enter')
+const open = (events, ...rest) => overview(events, ...rest).press('tab enter')
 const ideas = ideasOf(course.index)
-const litName = trial => ideas[trial.screen.state.cursor].name
+const idsOf = ({ lessons }) => lessons.map(({ id }) => id)
 
-test('at 80x24, every idea and what is left of every subject is in view', () => {
-  const shown = text(overview([]))
-  for (const { name } of ideas)
-    expect(shown).toMatch(new RegExp(` [ ›]· ${name.replace(/[?+]/g, '\\$&')}( [ ›]| *$)`, 'm'))
-  for (const { title, lessons } of course.index.tracks)
-    expect(shown).toMatch(new RegExp(`${title} ─* ${lessons.length} (lessons )?left, ${formatStudyTime(lessons)}`))
-  expect(shown).toContain('2 "Latency is zero"')
-  expect(shown).not.toMatch(/↓ \d+ more|\b0\b/)
+test('at 80x24, every subject has a row with its first idea and the time left', () => {
+  const { rows } = overview([])
+  for (const track of course.index.tracks) {
+    const { name } = ideas.find(({ lesson }) => idsOf(track).includes(lesson.id))
+    expect(
+      rows.filter(row => [track.title, name, formatStudyTime(track.lessons)].every(part => row.includes(part))),
+    ).toHaveLength(1)
+  }
+  expect(rows.join('\n')).not.toMatch(/↓ \d+ more|\b0\b/)
 })
 
 describe.each([
@@ -45,64 +43,64 @@ describe.each([
   [100, 14],
   [120, 40],
 ])('at %ix%i in ASCII', (columns, rows) => {
-  test('right and down reach every idea, and say in full what it means', () => {
+  test('the last idea of the last subject can be reached, with its lesson', () => {
     const trial = overview([], { columns, rows }, ASCII)
-    const grid = gridOf(trial.model)
-    const known = knowledgeOf(course.index, trial.model.progress).ideas
-    const reached = new Set([known[0]])
-    for (const idea of reached) for (const key of ['right', 'down']) reached.add(ideaAfterKey(key, idea, grid))
-    expect(reached.size).toBe(ideas.length)
-    for (const idea of known) {
-      const shown = drawIdeas(idea, trial.model).map(plainText).join(' ').replace(/\s+/g, ' ')
-      for (const part of [`>. ${idea.name}`, idea.says, ' minutes.']) expect(shown).toContain(part)
-    }
-    expect(text(trial)).toMatch(/Next \(n\): Start "One click.*Its lesson takes.*enter lesson/s)
+    expect(flat(trial)).toMatch(
+      /Next \(n\): .*> Start here.*Its next lesson.*o met \* remembered: right at the first try.*enter its ideas/,
+    )
+    expect(flat(trial.press('end enter end'))).toMatch(
+      /Progress: Onward.*> On call not met.*teaches it, in \d+ minutes/,
+    )
     expect(text(trial)).toMatch(/^[ -~\n]*$/)
+    expect(trial.press('enter').lesson.lesson.id).toBe('onward/game-day')
   })
 
-  test('enter opens a mistake and then its page, and esc leads back', () => {
-    const trial = overview(wrongPrediction, { columns, rows }, ASCII)
+  test("m opens an idea's mistake, enter its page, and esc leads back", () => {
+    const trial = overview(wrongPrediction, { columns, rows }, ASCII).press('down enter')
     const first = text(trial)
-    expect(first).toMatch(/x 1 to put right.*>x Linearizability.*x 1 mistake to put right/s)
-    const mistake = text(trial.press('enter'))
+    expect(flat(trial)).toMatch(/> Linearizability.*1 mistake/)
+    const mistake = text(trial.press('m'))
     const { lesson, page } = trial.press('enter').lesson
     expect([lesson.id, lesson.isLookUp, lesson.pages[page].task.kind]).toEqual([LESSON, true, 'answer'])
     expect(text(trial.press('escape'))).toBe(mistake)
     expect(text(trial.press('escape'))).toBe(first)
-    expect(trial.press('escape').screen.kind).toBe('home')
+    expect(trial.press('escape escape').screen.kind).toBe('home')
     expect(trial.events.filter(({ kind }) => kind === 'position')).toEqual([])
   })
 })
 
-test('the arrows move as the grid is drawn, and enter opens the lesson', () => {
-  const trial = overview([])
-  const names = ['right', 'right', 'left', 'down', 'left', 'end', 'down'].map(key => litName(trial.press(key)))
-  expect(names).toEqual([
-    'Idempotency',
-    'Split brain',
-    'Idempotency',
-    'Scaling out',
-    'Redundancy',
-    'On call',
-    'Idempotency',
-  ])
-  expect(trial.press('r').model.notice).toBe('You have no mistake to put right.')
-  expect(trial.press('down enter').lesson.lesson.id).toBe('start/why-distribute')
+test('a subject holds any number of ideas', () => {
+  const [track] = course.index.tracks
+  const many = Array.from({ length: 200 }, (_, at) => ({ id: `i${at}`, name: `Idea ${at + 1}`, says: '' }))
+  const index = { ...course.index, tracks: [{ ...track, lessons: [{ ...track.lessons[0], ideas: many }] }] }
+  const trial = openProgress({ ...course, index }, progressOf([]))
+  expect(flat(trial)).toMatch(/Idea 1, Idea 2.* \+19\d /)
+  expect(flat(trial.press('enter end'))).toMatch(/› Idea 200 not met ↑ \d+ more.*teaches it/)
 })
 
-test('t asks a question that earns the idea, and never one whose answer was just shown', () => {
-  const trial = homeOn(course, 0, on(0, { kind: 'lesson-finished', lesson: LESSON })).choose('progress')
-  expect(text(trial)).toMatch(/›☆ Linearizability.*To earn it, press t/s)
-  expect(text(answer(trial.press('t'), () => true).press('enter'))).toMatch(/★ 1 earned.*›★ Linearizability/s)
-  while (trial.press('t').screen.kind === 'quiz') answer(trial, () => false).press('escape')
-  const asked = trial.events.flatMap(({ item }) => item ?? [])
-  expect(asked).toEqual([...new Set(asked)])
-  expect(text(trial)).toMatch(/›✗ Linearizability.*You have seen all its answers/s)
+test('a first lesson gets no cross, whatever went wrong in it', () => {
+  const trial = homeOn(course, 0, on(0, ...takingLesson(LESSON, () => false))).choose('progress')
+  expect(flat(trial)).toMatch(/Progress 1 met.*› CAP ○ Linearizability,/)
+  expect(flat(trial) + flat(trial.press('enter'))).not.toMatch(/[✗★]/)
+  expect(flat(trial)).toMatch(/Linearizability met \d solved back tomorrow.*You have won \d pages on it/)
+})
+
+test("only the ideas of today's round are called due", () => {
+  const journal = on(0, ...idsOf(course.index.tracks[1]).map(lesson => ({ kind: 'lesson-finished', lesson })))
+  const shown = flat(homeOn(course, 30, journal).choose('progress').press('down enter'))
+  expect([shown.match(/ due /g).length, shown.match(/in its turn/g).length]).toEqual([3, 3])
+})
+
+test('r plays a round on a subject or an idea that has been met', () => {
+  const trial = homeOn(course, 0, on(0, ...takingLesson(LESSON))).choose('progress')
+  expect(trial.press('r').rows[0]).toContain('Review: CAP')
+  expect(trial.press('escape enter r').rows[0]).toContain('Review: Linearizability')
+  expect(trial.press('escape down r').model.notice).toBe('Take a lesson on this first.')
 })
 
 test('n opens the review if it is due, and otherwise the way on', () => {
   const journal = on(0, ...wrongPrediction)
-  expect(homeOn(course, 1, journal).choose('progress').press('n').screen.state.id).toBe('review')
+  expect(homeOn(course, 1, journal).choose('progress').press('n').screen.kind).toBe('round')
   expect(homeOn(course, 0, journal).choose('progress').press('n').rows).toEqual(
     homeOn(course, 0, journal).choose('continue').rows,
   )
@@ -139,7 +137,7 @@ test('a prediction that no page asks any more opens its lesson', () => {
 
 test('a right prediction, or one whose run was never seen, is no mistake', () => {
   for (const events of [predicting(truth), wrongPrediction.slice(0, 1)])
-    expect(text(overview(events))).not.toContain('✗')
+    expect(text(overview(events).press('tab'))).not.toContain('mistake')
 })
 
 test.each([
@@ -149,20 +147,21 @@ test.each([
   ['a relapse', [reviewed(), reviewed({ right: false })], undefined, true],
 ])('a mistake after %s', (_, later, remark, isOpen) => {
   const trial = homeOn(course, 1, [...on(0, ...wrongPrediction), ...on(1, ...later)], { columns: 120, rows: 40 })
-  expect(text(trial.choose('progress')).includes('✗ Linearizability')).toBe(isOpen)
-  expect(/You (have since )?got[^.]*\./.exec(text(trial.press('tab enter')))?.[0]).toBe(remark)
+  expect(text(trial.choose('progress').press('tab')).includes('1 mistake')).toBe(isOpen)
+  expect(/You (have since )?got[^.]*\./.exec(text(trial.press('enter')))?.[0]).toBe(remark)
   expect(text(trial).includes('r try again')).toBe(isOpen)
 })
 
 test('r asks the mistakes again today, and the review stays as it was', () => {
   const trial = answer(new Trial(course).choose('quiz').choose(LESSON), at => at > 1)
-  trial.press('enter escape').choose('progress')
-  const { schedule } = trial.model
-  expect(text(trial)).toContain('2 mistakes to put right. The review asks again tomorrow.')
+  trial.press('enter escape').choose('progress').press('tab')
+  const waiting = () => standingOf(course.index, trial.model.progress).mistakes.map(({ id, fromDay }) => [id, fromDay])
+  const before = waiting()
+  expect(text(trial)).toContain('You have 2 mistakes to look at.')
   expect(text(trial.press('r'))).toContain('question 1 of 2')
   expect(text(answer(trial, () => true))).toMatch(/2 of 2 right.*does not change your review/s)
-  expect(reviewScheduleOf(course.index, trial.model.progress)).toEqual(schedule)
-  expect(text(trial.press('enter'))).toContain('2 mistakes to put right. The review asks again tomorrow.')
+  expect(waiting()).toEqual(before)
+  expect(text(trial.press('enter'))).toContain('You have 2 mistakes to look at.')
 })
 
 test('tab shows the score of the last whole quiz', () => {
@@ -173,10 +172,15 @@ test('tab shows the score of the last whole quiz', () => {
 
 test('generated questions of one kind are one mistake, which a new question puts right', () => {
   const ofSeed = (seed, right) => answered('runs/concurrent', `concurrent-${seed}`, right)
-  const trial = homeOn(course, 0, on(0, ofSeed(1, false), ofSeed(2, false))).choose('progress')
-  expect(text(trial)).toMatch(/›✗ Logical clocks.*1 mistake to put right. Press t for a new question./s)
-  expect(text(answer(trial.press('t'), () => true).press('enter'))).not.toMatch(/[✗★]/)
-  expect(text(trial.press('tab enter end'))).toContain('You have since got this right.')
+  const wrong = [ofSeed(1, false), ofSeed(2, false)]
+  const record = (...events) =>
+    homeOn(course, 0, on(0, ...events))
+      .choose('progress')
+      .press('tab')
+  expect(text(record(...wrong))).toContain('You have 1 mistake to look at.')
+  const trial = record(...wrong, ofSeed(3, true))
+  expect(text(trial)).not.toContain('to look at')
+  expect(text(trial.press('enter end'))).toContain('You have since got this right.')
   expect(trial.press('enter').lesson.lesson.id).toBe('challenges/logical-clocks')
 })
 
@@ -189,15 +193,16 @@ test('saved events that fit nothing in the course are passed over, or shown with
   ])
   expect(text(trial)).toContain('What happened')
   expect(text(trial)).not.toMatch(/You predicted/)
-  expect(text(trial.press('escape tab'))).not.toContain('have solved')
+  expect(text(trial.press('escape'))).not.toContain('have solved')
 })
 
-test('a screen reader gets the grid in words, and the idea under the cursor with its mistake', () => {
+test('a screen reader gets the subjects in words, and the idea under the cursor with its mistake', () => {
   const theme = createTheme({ colour: false, unicode: true, screenReader: true })
   const trial = overview(wrongPrediction, { columns: 60, rows: 18 }, theme)
-  expect(flat(trial)).toMatch(/CAP, 6 lessons left.* Availability: unseen.*› Linearizability: to put right/)
-  expect(flat(trial)).not.toMatch(/[✓✗★☆─━·]/)
-  trial.press('enter')
+  expect(flat(trial)).toMatch(/CAP, \d+ min\. Linearizability: not met; Availability: not met/)
+  expect(flat(trial)).not.toMatch(/[✓✗○●─━·]/)
+  expect(flat(trial.press('down enter'))).toMatch(/› Linearizability: not met.*1 mistake/)
+  trial.press('m')
   expect(flat(trial)).toContain(believed.why)
   expect(flat(trial)).not.toMatch(/[✓✗●─]/)
   expect(flat(trial)).toContain(fact)
@@ -211,13 +216,13 @@ test('home, the lesson list, progress and the review agree in every number', () 
   const finished = { kind: 'lesson-finished', lesson: 'cap/cp-or-ap' }
   const solved = { kind: 'puzzle-solved', lesson: finished.lesson, moves: 1, code: '' }
   const home = () => homeOn(course, 1, on(0, finished, solved, ...answersIn(LESSON, false, false, false), retried))
-  expect(flat(home().send({ type: 'highlighted', value: 'progress' }))).toMatch(
-    /Review 3 due today.*1 idea to put right:.*Linearizability 3 mistakes.*Progress 1 idea earned/,
-  )
+  expect(flat(home().send({ type: 'highlighted', value: 'progress' }))).toMatch(/CAP 1 met.*Progress 1 met/)
   expect(flat(home().choose('tracks'))).toContain('CAP 1 of 6')
-  expect(flat(home().choose('progress'))).toMatch(
-    /★ 1 earned ✗ 1 to put right.*Review 3 questions.*CAP ─+ 5 lessons left.*3 mistakes to put right/,
-  )
+  const [, minutes] = /Review (\d) min today/.exec(flat(home()))
+  expect(flat(home().choose('review'))).toContain(`about ${minutes} minutes`)
+  const trial = home().choose('progress').press('down')
+  expect(flat(trial)).toMatch(new RegExp(`Progress 1 met review: ${minutes} min today.*5 lessons are left`))
+  for (const key of ['enter', 'tab']) expect(flat(trial.press(key))).toContain('3 mistakes to look at')
 })
 
 test('a first goal is acknowledged', () => {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { generateQuizQuestion } from '../../../../src/course/generated/generators.ts'
 import { openQuiz } from '../../../../src/tui/app/open.ts'
-import { SPACED_REVIEW_TOPIC } from '../../../../src/tui/screens/review/review.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
+import { REVIEW_TOPIC } from '../quiz/answering.ts'
 
 const stageOf = trial => trial.rows.map(row => row.slice(33)).join('\n')
 
@@ -17,7 +17,7 @@ it.each([
       const questionRef = { kind: 'generated', generatedKind, seed }
       const question = generateQuizQuestion(generatedKind, seed)
       const trial = new Trial(bundledCourse)
-      trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
+      trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
       const before = stageOf(trial.send({ type: 'question-loaded', questionRef, question }))
       const after = stageOf(trial.press(`${1 + (seed % question.options.length)}`))
       expect(after).toContain('✓')

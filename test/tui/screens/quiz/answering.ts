@@ -36,3 +36,13 @@ export const openTopic = (trial: Trial, id: string): Trial => {
   trial.model = model
   return trial.perform(effects)
 }
+
+/** That of one question in a round of the review. */
+export const REVIEW_TOPIC = {
+  id: 'review',
+  title: 'Review',
+  about: '',
+  handWrittenSets: [],
+  generatedKinds: [],
+  placeInRound: '1 of 3',
+}

@@ -148,7 +148,7 @@ describe('the scorecard', () => {
 it('a saved mistake shows the snippet, the guilty line and the fix', () => {
   const trial = open('fallacies/code-review')
   const { code } = currentQuizQuestion(quizOf(trial))
-  trial.press('1 escape escape').choose('progress').press('enter')
+  trial.press('1 escape escape').choose('progress').press('tab enter')
   for (const text of code.split('\n')) expect(textOf(trial)).toContain(text)
   expect(textOf(trial)).toMatch(/You answered: line 1.*Guilty: line 2 *\n +Any machine.*Fix: /s)
   expect(textOf(trial)).not.toContain('Right')

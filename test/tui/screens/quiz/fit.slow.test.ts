@@ -5,10 +5,10 @@ import { predictionQuestionId } from '../../../../src/course/questions/predictio
 import { loadQuestion } from '../../../../src/tui/app/effects/load-question.ts'
 import { openQuiz } from '../../../../src/tui/app/open.ts'
 import { updateApp } from '../../../../src/tui/app/update.ts'
-import { SPACED_REVIEW_TOPIC } from '../../../../src/tui/screens/review/review.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { sample } from '../../../support/sample.ts'
 import { keyMessage, Trial } from '../../app/trial.ts'
+import { REVIEW_TOPIC } from './answering.ts'
 
 const squeezed = (text: string) => text.replace(/\s/g, '')
 
@@ -34,7 +34,7 @@ describe.each(sample(tracksAndChapterGroups(course.index), 1))('in the track $id
       const questionRef = { kind: 'hand-written', ...question } as const
       const item = load(questionRef)
       const trial = new Trial(course)
-      trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
+      trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
       const { rows } = trial.send({ type: 'question-loaded', questionRef, question: item })
       const hasStage = item.predictionRun !== undefined || (item.code !== undefined && !item.fix)
       const words = squeezed(rows.map(row => (hasStage ? row.slice(0, 32) : row)).join(''))
@@ -55,7 +55,7 @@ describe.each(sample(tracksAndChapterGroups(course.index), 1))('in the track $id
       const questionRef = { kind: 'hand-written', ...question } as const
       const item = load(questionRef)
       const trial = new Trial(course)
-      trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
+      trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
       const { model } = trial.send({ type: 'question-loaded', questionRef, question: item })
       const digits = item.kind === 'estimate' ? ['7'] : optionTexts(item).map((_, index) => `${index + 1}`)
       const all = digits.join(' ')

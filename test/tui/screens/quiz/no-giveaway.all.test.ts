@@ -5,11 +5,10 @@ import { whereAnswerIsExplained, whereQuestionIsTaught } from '../../../../src/c
 import { loadQuestion } from '../../../../src/tui/app/effects/load-question.ts'
 import { openQuiz } from '../../../../src/tui/app/open.ts'
 import type { LoadedQuestion } from '../../../../src/tui/screens/quiz/topic-quiz.ts'
-import { SPACED_REVIEW_TOPIC } from '../../../../src/tui/screens/review/review.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { plainTheme, Trial } from '../../app/trial.ts'
-import { keysFor, quizOf } from './answering.ts'
+import { keysFor, quizOf, REVIEW_TOPIC } from './answering.ts'
 
 const reader = createTheme({ colour: false, unicode: true, screenReader: true })
 const wordsOf = (text: string) => text.toLowerCase().match(/[a-z]{2,}/g) ?? []
@@ -48,7 +47,7 @@ describe.each(tracksAndChapterGroups(course.index))('the questions of $id', trac
 
   test('show nothing but themselves and the keys until they are answered', () => {
     for (const [at, { source, item }] of questions.entries()) {
-      const topics = [ownQuiz, findTopic(course.index, source.ownerId) ?? ownQuiz, SPACED_REVIEW_TOPIC]
+      const topics = [ownQuiz, findTopic(course.index, source.ownerId) ?? ownQuiz, REVIEW_TOPIC]
       const says = (item.options ?? item.steps ?? []).map(({ say }) => say)
       const own = wordsOf([item.stem, item.code, item.unit, ...says].join(' '))
       // The run beside a prediction is part of its question. Here only the frame around it is checked.
@@ -77,7 +76,7 @@ describe.each(tracksAndChapterGroups(course.index))('the questions of $id', trac
   test('then name their lesson, and give each reason whole, with the number or the mark of its option', () => {
     // A snippet has a layout of its own: see code-review-fit.all.test.ts.
     for (const { source, item } of questions.filter(({ item }) => !item.fix)) {
-      const trial = ask(SPACED_REVIEW_TOPIC, source, withoutRun(item))
+      const trial = ask(REVIEW_TOPIC, source, withoutRun(item))
       const { rows } = trial.press(keysFor(quizOf(trial)!, false))
       const { feedback, input } = quizOf(trial)!
       const taught = whereQuestionIsTaught(course.index, source)

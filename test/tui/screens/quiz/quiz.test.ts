@@ -101,7 +101,7 @@ test('a standalone question is asked with its code, saved, and reviewed in anoth
   const { displayOrder } = quizOf(trial)!.input
   expect(trial.press('g 1').events).toMatchObject([{ lesson: 'trial', item: 'loop', certainty: 1 }])
   trial.model = { ...restarted(trial).model, nowMs: trial.model.nowMs + 3 * 86_400_000 }
-  expect(textOf(trial.choose('review'))).toContain(loop.stem)
+  expect(textOf(trial.choose('review').press('enter'))).toContain(loop.stem)
   expect(quizOf(trial)!.input.displayOrder).not.toEqual(displayOrder)
 })
 
@@ -132,7 +132,7 @@ test('a prediction plays past the stops of its page, and gets its marks only whe
   trial.press('1 enter enter enter escape')
   trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
   const marks = () => trial.rows.flatMap(row => /^ \d [✓✗]/.exec(row) ?? []).length
-  trial.choose('review').press('1')
+  trial.choose('review').press('enter 1')
   trial.play(() => {
     expect(marks()).toBe(0)
     expect(trial.rows.at(-1)).toContain('enter jump ahead')
@@ -140,7 +140,7 @@ test('a prediction plays past the stops of its page, and gets its marks only whe
   })
   expect(marks()).toBeGreaterThan(0)
   expect(trial.rows.at(-1)).toContain('enter explain the answer')
-  expect(trial.press('enter').rows.at(-1)).toContain('enter your score')
+  expect(trial.press('enter').rows.at(-1)).toContain('enter back to the round')
 })
 
 test.each([3, 9])('the footer of page %i offers backspace, and escape leaves', page => {

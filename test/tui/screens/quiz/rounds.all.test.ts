@@ -4,7 +4,6 @@ import { currentPageOf } from '../../../../src/course/play/page-position.ts'
 import { nameOfPage } from '../../../../src/course/play/prediction-page.ts'
 import { findTopic } from '../../../../src/course/quiz/quiz-topic.ts'
 import { whereAnswerIsExplained, whereQuestionIsTaught } from '../../../../src/course/quiz/scores.ts'
-import { reviewScheduleOf } from '../../../../src/course/review/schedule.ts'
 import { loadQuestion } from '../../../../src/tui/app/effects/load-question.ts'
 import { openFullQuiz, openQuiz } from '../../../../src/tui/app/open.ts'
 import { currentQuizQuestion } from '../../../../src/tui/screens/question/quiz-state.ts'
@@ -57,16 +56,15 @@ test('the full set resumes with or without --all, and r swaps it for a round', (
 
 test.each([
   ['right', right, /Review +\S*\n.*Quiz +10 right of 10/s],
-  ['wrong', wrong, /Review +10 due tomorrow.*Quiz +0 right of 10/s],
+  ['wrong', wrong, /Review +tomorrow.*Quiz +0 right of 10/s],
 ])('home shows a quiz with only %s answers, which begins no lesson', (_, isRight, rows) => {
   const trial = restarted(answer(begin('fallacies'), isRight))
-  trial.model = { ...trial.model, schedule: reviewScheduleOf(course.index, trial.model.progress) }
   expect(textOf(trial)).toMatch(rows)
   expect(textOf(trial)).toMatch(/Next: One click.*Lessons +\d+ to read/s)
 })
 
 test('the result names the next review', () => {
-  expect(answer(begin('fallacies'), at => at > 2).rows[0]).toContain('3 to review tomorrow')
+  expect(answer(begin('fallacies'), at => at > 2).rows[0]).toContain('review: tomorrow')
 })
 
 describe('the result', () => {

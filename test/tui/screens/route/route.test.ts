@@ -43,7 +43,7 @@ it('resumes through "Continue", on home and after quitting', () => {
   expect(openDefaultStartScreen(restarted(trial).model)[1]).toMatchObject([
     { shouldShow: false, route: { page: pages[3]?.page } },
   ])
-  expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')
+  expect(recommendationsOf(trial.model).next?.id).toBe('essentials')
   expect(place(trial.choose('continue'))).toEqual(pages[3])
 })
 

@@ -4,7 +4,7 @@ import { isPlaying } from '../../../../engine/player/playback-state.ts'
 import { editState } from '../../../widgets/edit-state.ts'
 import type { ScreenContext } from '../../../widgets/screen/context.ts'
 import { type FocusCues, PAGE_VIEWPORT, type ScreenDefinition } from '../../../widgets/screen/definition.ts'
-import { bindKeys } from '../../../widgets/screen/key-table.ts'
+import { bindKeys, withResults } from '../../../widgets/screen/key-table.ts'
 import { tickExperiment } from '../../experiment/experiment-keys.ts'
 import type { ExperimentState } from '../../experiment/experiment-state.ts'
 import { experimentViewOf } from '../../experiment/experiment-view.ts'
@@ -26,6 +26,7 @@ import { ExperimentScreen } from './experiment-screen.tsx'
 import { afterExperimentKey, type LessonResult, type LessonScreenState } from './lesson-experiment.ts'
 import { LESSON_KEYS } from './lesson-keys.ts'
 import { LessonScreen, pagedTextOfLesson } from './lesson-screen.tsx'
+import { withReportToRound } from './page-in-round.ts'
 
 type LessonDefinition = ScreenDefinition<LessonScreenState, LessonResult>
 
@@ -122,7 +123,14 @@ const experimentDefinition = (state: ExperimentState, context: ScreenContext): O
     ),
 })
 
-export const lessonDefinition = (state: LessonScreenState, context: ScreenContext): LessonDefinition => ({
-  ...(state.experiment ? experimentDefinition(state.experiment, context) : pageDefinition(state, context)),
-  keys: () => bindKeys(LESSON_KEYS, state, context),
-})
+export const lessonDefinition = (state: LessonScreenState, context: ScreenContext): LessonDefinition => {
+  const definition = state.experiment ? experimentDefinition(state.experiment, context) : pageDefinition(state, context)
+  const keys: LessonDefinition['keys'] = () => bindKeys(LESSON_KEYS, state, context)
+  if (!state.lesson.placeInRound) return { ...definition, keys }
+  const { ticking } = definition
+  return {
+    ...definition,
+    keys: () => withResults(keys(), withReportToRound),
+    ticking: ticking && { ...ticking, onTick: elapsedMs => withReportToRound(ticking.onTick(elapsedMs)) },
+  }
+}

@@ -76,6 +76,7 @@ export const enterHint = (state: LessonState, context: ScreenContext): FooterHin
   const { does, label, short } = action
   const hint = { priority: TASK_PRIORITY, label, ...(short !== undefined && { short }) }
   if (does !== 'turn') return hint
+  if (state.lesson.placeInRound) return { ...hint, label: 'back to the round', short: 'go on' }
   if (isBeforeChoiceOfRoute(state, context) && state.page >= indexOfFirstAnswer(state.lesson))
     return { ...hint, label: 'next: choose a route', short: 'choose a route' }
   const nextPage = state.lesson.pages[state.page + 1]
@@ -131,5 +132,5 @@ export const backspaceTurnsPage = (state: LessonState, { course }: ScreenContext
   const route = findRoute(course, state.lesson.route)
   const isAtStart = isFirstPage(state) && (route === undefined || route.stops[0]?.lesson === state.lesson.id)
   const quiz = quizOfPage(state)
-  return !isAtStart && !(quiz?.feedback === null && ownsBackspace(quiz.input))
+  return !isAtStart && !state.lesson.placeInRound && !(quiz?.feedback === null && ownsBackspace(quiz.input))
 }

@@ -59,6 +59,7 @@ export const LessonProgressIndicator = ({
   const { lesson, page: pageIndex } = state
   const route = findRoute(context.course, lesson.route)
   if (route !== undefined) return <RouteProgressIndicator context={context} state={state} route={route} />
+  if (lesson.placeInRound) return <StyledText style="dim">{`review, ${lesson.placeInRound}`}</StyledText>
   if (isBeforeChoiceOfRoute(state, context)) return null
   const index = displayedPageNumber(lesson, currentPageOf(state)) - 1
   const { position, count } = pagePosition(lesson, currentPageOf(state))

@@ -1,0 +1,28 @@
+import { ContentError } from '../../../files/content-error.ts'
+import type { CourseIndex } from '../../catalogue/course.ts'
+import { lessonSummaryOf } from '../../catalogue/lesson-summary.ts'
+import { ideasOf } from '../../ideas/course-ideas.ts'
+import type { Lesson } from '../../lesson/lesson.ts'
+import { itemsByIdea } from '../../rounds/items.ts'
+
+/** A lesson can be checked alone, so only its own items count. */
+export const ideasWithoutItemWarnings = (lesson: Lesson, file: string): readonly ContentError[] => {
+  const course: CourseIndex = {
+    tracks: [{ id: lesson.track, title: '', lessons: [lessonSummaryOf(lesson)] }],
+    routes: [],
+    practice: [],
+    exercises: [],
+    briefs: [],
+    gallery: [],
+    misconceptions: {},
+  }
+  return ideasOf(course)
+    .filter(({ id }) => !itemsByIdea(course).has(id))
+    .map(({ name, pages: [first] }) => {
+      const line = lesson.pages.find(({ id }) => id === first?.page.id)?.line
+      return new ContentError(
+        { file, line },
+        `warning: this lesson gives the review nothing to ask about "${name}"; add a question, a prediction or a goal on it`,
+      )
+    })
+}

@@ -1,0 +1,99 @@
+import { memoizeWeakly } from '../../engine/kernel/memoize-last.ts'
+import {
+  allQuestionSets,
+  type CourseIndex,
+  findLessonOrChapter,
+  type ItemSummary,
+  isLessonId,
+  type QuestionSet,
+  traitsOf,
+} from '../catalogue/course.ts'
+import { itemIdOfGoal } from '../catalogue/review-items.ts'
+import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
+import { type Idea, ideasOfItem } from '../ideas/course-ideas.ts'
+import { GENERATED_ITEM_ID, pseudoLessonIdForGeneratedKind } from '../quiz/quiz-topic.ts'
+import { whereQuestionIsTaught } from '../quiz/scores.ts'
+
+/** Something about an idea that the program can judge. */
+export interface Item extends Pick<ItemSummary, 'id' | 'says' | 'needs'> {
+  /** The lesson or track that it belongs to, or the pseudo lesson of a kind of generated question. */
+  readonly owner: string
+  readonly form: ItemSummary['form'] | 'generated'
+  readonly title: string
+  /** A page that the learner must have read. */
+  readonly needsPage?: { readonly lesson: string; readonly id: string } | undefined
+  /** Set if it is played on a page of its lesson. `position` counts from 1. */
+  readonly page?: { readonly position: number; readonly goals: readonly string[] }
+  readonly generatedKind?: GeneratedQuestionKind
+}
+
+/** Estimates, not measurements. */
+const MINUTES: Readonly<Record<Item['form'], number>> = {
+  machine: 2,
+  goal: 2,
+  case: 1.5,
+  prediction: 1.5,
+  generated: 1.5,
+  question: 1,
+}
+
+export const minutesOf = (items: readonly Item[]): number =>
+  Math.round(items.reduce((minutes, { form }) => minutes + MINUTES[form], 0))
+
+/** Whether the learner acts in a simulation, or watches one decide their answer. */
+export const isSimulated = ({ form }: Item): boolean => form !== 'question' && form !== 'generated'
+
+const TITLES_BY_KIND: Readonly<Record<string, string>> = {
+  single: 'Work it out',
+  multiple: 'Pick all that fit',
+  order: 'Put it in order',
+  estimate: 'Estimate it',
+  line: 'Find the line',
+  case: 'Solve a case',
+}
+
+export const itemOfQuestion = (course: CourseIndex, set: QuestionSet, summary: ItemSummary): Item => {
+  const { id, needsPage } = summary
+  const { kind = 'run', isStandalone } = traitsOf(set, id) ?? {}
+  const { page } = whereQuestionIsTaught(course, { kind: 'hand-written', ownerId: set.id, questionId: id })
+  const usesItsLesson = isLessonId(set.id) && !isStandalone
+  return {
+    ...summary,
+    owner: set.id,
+    title: TITLES_BY_KIND[kind] ?? 'Predict a run',
+    needsPage: needsPage === undefined ? (usesItsLesson ? page : undefined) : { lesson: set.id, id: needsPage },
+  }
+}
+
+const itemsOfSet = (course: CourseIndex, set: QuestionSet): readonly Item[] =>
+  (set.items ?? []).flatMap((summary): Item | [] => {
+    const { id, title, needsPage, isLeftOut } = summary
+    if (isLeftOut) return []
+    // The round names each item's idea, which would answer "Which fallacy is behind it?"
+    if (title === undefined) return traitsOf(set, id)?.namesLesson ? [] : itemOfQuestion(course, set, summary)
+    const { position, goals } =
+      findLessonOrChapter(course, set.id)?.ideaPages.find(page => itemIdOfGoal(`${page.goals?.[0]}`) === id) ?? {}
+    if (position === undefined || goals === undefined) return []
+    const needed = needsPage === undefined ? undefined : { lesson: set.id, id: needsPage }
+    return { ...summary, owner: set.id, title, needsPage: needed, page: { position, goals } }
+  })
+
+const generatedItems = (course: CourseIndex): readonly Item[] =>
+  GENERATED_QUESTION_KINDS.filter(kind => !('isLeftOutOfReview' in kind)).map(({ name, title, about }) => ({
+    owner: pseudoLessonIdForGeneratedKind(name),
+    id: GENERATED_ITEM_ID,
+    form: 'generated',
+    title,
+    says: about,
+    needsPage: whereQuestionIsTaught(course, { kind: 'generated', generatedKind: name, seed: 1 }).page,
+    generatedKind: name,
+  }))
+
+/** By the idea's id. A page that is about several ideas is an item of each. */
+export const itemsByIdea = memoizeWeakly((course: CourseIndex): ReadonlyMap<Idea['id'], readonly Item[]> => {
+  const byIdea = new Map<string, Item[]>()
+  for (const item of [...allQuestionSets(course).flatMap(set => itemsOfSet(course, set)), ...generatedItems(course)])
+    for (const { id } of ideasOfItem(course, { owner: item.owner, item: item.id }))
+      byIdea.getOrInsert(id, []).push(item)
+  return byIdea
+})

@@ -1,0 +1,199 @@
+// Progress has a row for each subject, and opens one subject at a time.
+
+import { storyOf, type Track } from '../../../course/catalogue/course.ts'
+import { dayAt } from '../../../course/events/days.ts'
+import { decisiveResultOf, type KnownIdea } from '../../../course/ideas/knowledge.ts'
+import { statusInCourse } from '../../../course/learner/completion.ts'
+import { isChapter } from '../../../course/lesson/lesson.ts'
+import { joinWithAnd } from '../../../engine/kernel/join-words.ts'
+import { formatCount } from '../../../engine/kernel/plural.ts'
+import {
+  alignLeftAndRight,
+  fitToWidth,
+  type Line,
+  line,
+  lineWidth,
+  truncateLine,
+  truncateRows,
+} from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { aloud, spaced, stacked, type Words } from '../../widgets/prose/forms.ts'
+import { padded } from '../../widgets/prose/line-blocks.ts'
+import { cursorMargin } from '../../widgets/prose/list.ts'
+import { centredWindowOfList, describeHiddenEntries } from '../../widgets/prose/list-window.ts'
+import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { formatDaysAgo } from '../../widgets/screen/days-ago.ts'
+import { formatStudyTime } from '../../widgets/screen/progress-marks.ts'
+import { formsOfThingToDo, whatNext } from '../home/what-next.ts'
+import { describeComeback, describeStates, drawMark, isDue, STATE_STYLES, STATE_WORDS } from '../review/idea-marks.ts'
+import type { LearnerSource } from '../review/review.ts'
+import { NEXT_KEY } from '../round/round-keys.ts'
+import { ideasOfSubject, type ProgressScreenState } from './progress-state.ts'
+
+const MAX_COLUMNS = 110
+const MAX_TITLE_COLUMNS = 24
+const TIME_COLUMNS = '  10 hours'.length
+
+const lessonsLeftIn = ({ lessons }: Track, { progress }: LearnerSource): Track['lessons'] =>
+  lessons.filter(lesson => statusInCourse(lesson, progress) !== 'finished')
+
+/** A begun lesson counts in full. */
+export const formatTimeLeft = (track: Track, source: LearnerSource): string => {
+  const left = lessonsLeftIn(track, source)
+  return left.length === 0 ? 'done' : formatStudyTime(left)
+}
+
+export const drawIdeaName = (idea: KnownIdea, source: LearnerSource, theme: Theme): Line => [
+  ...drawMark(idea.state, theme),
+  ...line(idea.name, STATE_STYLES[idea.state]),
+  ...(isDue(idea, source) ? line(' (due)', 'highlight') : []),
+]
+
+export const drawLegend = (theme: Theme): Line => [
+  ...drawMark('met', theme),
+  ...line('met   ', 'dim'),
+  ...drawMark('remembered', theme),
+  ...line('remembered: right at the first try, on a later day', 'dim'),
+]
+
+/** As many names as fit, those that are due or met first, and then how many more there are. */
+const drawNames = (ideas: readonly KnownIdea[], columns: number, context: ScreenContext): Line => {
+  const rankOf = (idea: KnownIdea): number => (isDue(idea, context) ? 0 : idea.state === 'unseen' ? 2 : 1)
+  const more = (shown: number): Line => line(shown < ideas.length ? ` +${ideas.length - shown}` : '', 'dim')
+  let [names, count]: [Line, number] = [[], 0]
+  for (const idea of ideas.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const longer = [...names, ...line(count === 0 ? '' : ', ', 'dim'), ...drawIdeaName(idea, context, context.theme)]
+    if (count > 0 && lineWidth([...longer, ...more(count + 1)]) > columns) break
+    ;[names, count] = [longer, count + 1]
+  }
+  return [...truncateLine(names, columns - lineWidth(more(count)), context.theme), ...more(count)]
+}
+
+const describeIdea = (idea: KnownIdea, context: ScreenContext): string =>
+  `${idea.name}: ${[STATE_WORDS[idea.state], describeComeback(idea, context)].filter(Boolean).join(', ')}`
+
+/** The rows around the cursor, and how many are out of view. */
+const scrolled =
+  (count: number, cursor: number, drawRow: (at: number, columns: number) => Line): Words =>
+  ({ columns, rows }) => {
+    const fits = count <= rows
+    const window = centredWindowOfList(count, cursor, fits ? count : Math.max(Math.min(3, count), rows - 1))
+    const shown = Array.from({ length: window.end - window.first }, (_, at) =>
+      drawRow(window.first + at, Math.min(columns, MAX_COLUMNS)),
+    )
+    return shown.length === count ? shown : [...shown, line(`  ${describeHiddenEntries(count, window)}`, 'dim')]
+  }
+
+const subjectRows = (cursor: number, context: ScreenContext): Words => {
+  const { course, theme } = context
+  const longest = Math.max(...course.tracks.map(({ title }) => lineWidth(line(title))))
+  const spoken = course.tracks.map((track, at): Line => {
+    const ideas = ideasOfSubject(track, context).map(idea => describeIdea(idea, context))
+    return [
+      ...cursorMargin(at === cursor, theme),
+      ...line(`${track.title}, ${formatTimeLeft(track, context)}. ${ideas.join('; ')}`),
+    ]
+  })
+  const drawRow = (at: number, columns: number): Line => {
+    const track = course.tracks[at]!
+    const titleColumns = Math.min(longest, MAX_TITLE_COLUMNS, Math.floor(columns / 3.5))
+    const title = line(track.title, at === cursor ? ['accent', 'strong'] : 'plain')
+    const left = [...cursorMargin(at === cursor, theme), ...fitToWidth(title, titleColumns, theme), ...line('  ')]
+    const names = drawNames(ideasOfSubject(track, context), columns - lineWidth(left) - TIME_COLUMNS + 1, context)
+    return alignLeftAndRight([...left, ...names], line(formatTimeLeft(track, context), 'dim'), columns, theme)
+  }
+  return aloud(spoken, scrolled(course.tracks.length, cursor, drawRow))
+}
+
+/** Such as "won 2 pages". Empty if the learner has done nothing but read about the idea. */
+const deedsOn = ({ pagesWon, rightAnswers }: KnownIdea): readonly string[] => [
+  ...(pagesWon > 0 ? [`won ${formatCount(pagesWon, 'page')}`] : []),
+  ...(rightAnswers > 0 ? [`worked out ${formatCount(rightAnswers, 'question')}`] : []),
+]
+
+const ideaRows = (ideas: readonly KnownIdea[], cursor: number, context: ScreenContext): Words => {
+  const { theme } = context
+  const longest = Math.max(...ideas.map(({ name }) => lineWidth(line(name))))
+  const drawRow = (at: number, columns: number): Line => {
+    const idea = ideas[at]!
+    const { state, name, pagesWon, rightAnswers } = idea
+    const solved = pagesWon + rightAnswers
+    const right = [
+      ...line(`  ${STATE_WORDS[state]}`.padEnd(14), STATE_STYLES[state]),
+      ...line(columns < 76 ? '' : (solved > 0 ? `${solved} solved` : '').padEnd(11), 'dim'),
+      ...line(describeComeback(idea, context).padEnd(16), isDue(idea, context) ? 'highlight' : 'dim'),
+    ]
+    const left = [...cursorMargin(at === cursor, theme), ...fitToWidth(drawMark(state, theme), 2, theme)]
+    const shownName = line(name, at === cursor ? ['accent', 'strong'] : STATE_STYLES[state])
+    return [
+      ...left,
+      ...fitToWidth(shownName, Math.min(longest, columns - lineWidth([...left, ...right])), theme),
+      ...right,
+    ]
+  }
+  const spoken = ideas.map((idea, at) => [...cursorMargin(at === cursor, theme), ...line(describeIdea(idea, context))])
+  return aloud(spoken, scrolled(ideas.length, cursor, drawRow))
+}
+
+const describeSubject = (track: Track, context: ScreenContext): string => {
+  const ideas = ideasOfSubject(track, context)
+  const left = lessonsLeftIn(track, context)
+  const states = describeStates(ideas)
+  const standing = `${track.title} has ${formatCount(ideas.length, 'idea')}${states && `: ${states}`}.`
+  if (left[0] === undefined) return `${standing} All its lessons are done.`
+  const remainder = `${formatCount(left.length, 'lesson')} ${left.length === 1 ? 'is' : 'are'} left, about ${formatStudyTime(left)}.`
+  return `${standing} ${remainder}\nIts next lesson: ${left[0].question ?? left[0].title}`
+}
+
+/** It does not say what the idea is, because a look at Progress would then spoil the review. */
+const describeStanding = (idea: KnownIdea, { course, nowMs }: ScreenContext): string => {
+  const { metIn, lesson, results, openMisses } = idea
+  const story = metIn && isChapter(metIn) ? storyOf(course, [metIn]) : undefined
+  const last = decisiveResultOf(results)
+  const deeds = deedsOn(idea)
+  return [
+    metIn
+      ? `You met it in "${(story ?? metIn).title}".`
+      : `"${lesson.title}" teaches it, in ${formatCount(lesson.minutes, 'minute')}.`,
+    last &&
+      `You ${last.result === 'right' ? 'got it right' : 'missed it'} ${formatDaysAgo(Math.max(0, dayAt(nowMs) - last.day))}.`,
+    openMisses.length > 0 && `You have ${formatCount(openMisses.length, 'mistake')} to look at.`,
+    deeds.length > 0 && `You have ${joinWithAnd(deeds)} on it.`,
+    !metIn && lesson.question,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** Always the same rows, so that the list stays still under the cursor. */
+const inRows = (text: string, rows: number): Words =>
+  aloud(text, ({ columns, theme }) => {
+    const size = { columns: Math.min(columns, MAX_COLUMNS), rows }
+    return padded(truncateRows(wrapToWidth(line(text), size.columns), size, theme), rows)
+  })
+
+const nextWords = (context: ScreenContext): Words => {
+  const [thing] = whatNext(context)
+  if (thing === undefined) return 'Nothing is left for today.'
+  const lead = [...line('Next (', 'strong'), ...line(NEXT_KEY, 'key'), ...line('): ', 'strong')]
+  const forms = formsOfThingToDo(thing).map(text => [...lead, ...line(text)])
+  return aloud([forms[0]!], ({ columns, theme }) => [
+    forms.find(form => lineWidth(form) <= columns) ?? truncateLine(forms.at(-1)!, columns, theme),
+  ])
+}
+
+export const subjectWords = ({ subject, idea }: ProgressScreenState, context: ScreenContext): Words => {
+  const track = context.course.tracks[subject]!
+  const ideas = ideasOfSubject(track, context)
+  const lit = idea === null ? undefined : ideas[idea]
+  const list = lit ? ideaRows(ideas, idea!, context) : subjectRows(subject, context)
+  const detail = lit ? describeStanding(lit, context) : describeSubject(track, context)
+  const next = nextWords(context)
+  const legend = !lit && aloud(null, ({ columns, theme }) => [truncateLine(drawLegend(theme), columns, theme)])
+  // The list takes the rows that the rest leaves it, so the rest goes by the room and not by what would fit.
+  return ({ rows }) =>
+    rows >= 16
+      ? spaced(next, list, inRows(detail, 3), legend)
+      : stacked(next, list, inRows(detail, lit ? 3 : 2), legend)
+}

@@ -1,0 +1,38 @@
+import { formatDaysAhead } from '../../../course/events/days.ts'
+import { countIdeas, type IdeaState, type KnownIdea } from '../../../course/ideas/knowledge.ts'
+import { comebackOf } from '../../../course/rounds/today.ts'
+import { type Line, line } from '../../terminal/line.ts'
+import type { Theme } from '../../terminal/theme.ts'
+import type { LearnerSource } from './review.ts'
+
+export const STATE_WORDS: Readonly<Record<IdeaState, string>> = {
+  remembered: 'remembered',
+  met: 'met',
+  unseen: 'not met',
+}
+
+export const STATE_STYLES = { remembered: 'ok', met: 'plain', unseen: 'dim' } as const
+
+/** With the space after it. An idea that has not been met has no mark, and a screen reader gets words instead. */
+export const drawMark = (state: IdeaState, { glyph, screenReader }: Theme): Line =>
+  state === 'unseen' || screenReader ? [] : line(`${state === 'met' ? glyph.open : glyph.event} `, STATE_STYLES[state])
+
+/** Such as "2 remembered, 5 met". Empty if nothing has been met. */
+export const describeStates = (ideas: readonly KnownIdea[]): string =>
+  (['remembered', 'met'] as const)
+    .flatMap(state => (countIdeas(ideas, state) > 0 ? `${countIdeas(ideas, state)} ${state}` : []))
+    .join(', ')
+
+const scheduledComebackOf = (idea: KnownIdea, source: LearnerSource): ReturnType<typeof comebackOf> =>
+  source.isFresh ? undefined : comebackOf(idea, source)
+
+/** Only what is in today's review counts as due, so that somebody who has been away finds no pile. */
+export const isDue = (idea: KnownIdea, source: LearnerSource): boolean => scheduledComebackOf(idea, source) === 0
+
+/** Such as "due" or "back in 3 days". Empty if the review does not have the idea. */
+export const describeComeback = (idea: KnownIdea, source: LearnerSource): string => {
+  const inDays = scheduledComebackOf(idea, source)
+  if (inDays === undefined) return ''
+  if (inDays === 'in-turn') return 'back in its turn'
+  return inDays === 0 ? 'due' : `back ${formatDaysAhead(inDays)}`
+}
