@@ -30,6 +30,7 @@ panels:
   one:
     kind: timeline
     title: one phone and the API
+    dense: true
     axisMs: 5000
     rows:
       - label: attempts

@@ -8,9 +8,16 @@ const MIN_ROWS_FOR_MACHINE = 4
 
 type Side = 'left' | 'right'
 
-/** A message goes into the fog whatever its fate, and comes out of it only if it arrives. */
-const seenFrom = (near: Side, far: Side, { message, [near]: cell }: ExchangeRow): readonly ExchangeRow[] => {
-  if (message?.direction === far) return [{ [near]: cell, message: { ...message, fate: 'unknown' } }]
+/** A message goes into the fog whatever its fate, unless it has been answered, and comes out only if it arrives. */
+const seenFrom = (
+  near: Side,
+  far: Side,
+  { message, [near]: cell }: ExchangeRow,
+  next: ExchangeRow | undefined,
+): readonly ExchangeRow[] => {
+  const isAnswered = next?.message?.direction === near && next.message.fate === 'arrived'
+  if (message?.direction === far)
+    return [{ [near]: cell, message: { ...message, fate: isAnswered ? 'arrived' : 'unknown' } }]
   if (message?.fate === 'arrived') return [{ [near]: cell, message: { ...message, isContinued: false } }]
   return cell === undefined ? [] : [{ [near]: cell }]
 }
@@ -35,6 +42,6 @@ export const withViewpoint = (
   }
   if (!marked.left.isInFog && !marked.right.isInFog) return marked
   const [near, far] = marked.left.isInFog ? (['right', 'left'] as const) : (['left', 'right'] as const)
-  const attempts = shape.attempts.map(rows => rows.flatMap(row => seenFrom(near, far, row)))
+  const attempts = shape.attempts.map(rows => rows.flatMap((row, index) => seenFrom(near, far, row, rows[index + 1])))
   return { ...marked, attempts: attempts.filter(rows => rows.length > 0), earlier: 0 }
 }

@@ -1,7 +1,7 @@
 // The messages of a `path` panel as the learner's machine sees them: each when it leaves, or when it arrives.
 
 import { lookup } from '../../../kernel/lookup.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { isInFog, isYourCrash, viewpointInFog } from '../fog.ts'
 import { FOG, type TintedLabel } from '../label.ts'
@@ -30,6 +30,17 @@ export interface SeenMessages {
 
 export const NOTHING_SEEN: SeenMessages = { rows: [], inFog: [] }
 
+/** An answer proves that its request has arrived, but not which of several attempts. */
+const withAnswered = (rows: MessageRows, { info }: MessageRecord, answer: Message): MessageRows => {
+  const asked = rows
+    .flat()
+    .filter(
+      ({ from, to, op, fate }) => fate === 'unknown' && from === answer.to && to === answer.from && op === info.op,
+    )
+  if (asked.length !== 1 || (info.purpose !== 'reply' && info.purpose !== 'acknowledge')) return rows
+  return rows.map(row => row.map(message => (message === asked[0] ? { ...message, fate: 'arrived' } : message)))
+}
+
 export const observeSeenMessages = (
   before: SeenMessages,
   event: TraceEvent,
@@ -43,7 +54,7 @@ export const observeSeenMessages = (
   if (cause.type === 'deliver' && !isInFog(page, cause.node)) {
     const emerged = inFog.find(({ id }) => id === originalOf(cause.message).id)
     rows = emerged
-      ? withSent(rows, { ...emerged, fate: 'arrived' }, false)
+      ? withSent(withAnswered(rows, cause.message, emerged), { ...emerged, fate: 'arrived' }, false)
       : withChange(rows, cause.message, { fate: 'arrived' })
   }
   let marked: { readonly position: number; readonly mark: TintedLabel } | undefined
