@@ -32,7 +32,7 @@ export const nameOfPart = (page: PanelPageContext, node: NodeId | undefined, nam
   return node !== undefined && isInFog(page, node) ? { text: name.text, tint: 'dim' } : name
 }
 
-/** For a picture of the network between the machine and these nodes, which are far away even if they are its clients. */
+/** For a picture of the network between these nodes, which are far apart even if one is a client of another. */
 export const withFarEnds = (page: PanelPageContext, ends: readonly NodeId[]): PanelPageContext => {
   const { viewpoint } = page
   if (!viewpoint?.machine.fog) return page

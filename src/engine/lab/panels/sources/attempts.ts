@@ -197,7 +197,7 @@ const serverCell = (
   return { text: `${text}: ${seconds.toFixed(seconds < 9.95 ? 1 : 0)} s`, tint: 'cyan' }
 }
 
-/** The caller never sees a copy that the network has made, and the server cannot tell that it has done a thing twice. */
+/** The caller never sees a copy that the network makes, and the server cannot tell that it has done a thing twice. */
 const attemptsInSight = (attempts: readonly Attempt[], isCaller: boolean): readonly Attempt[] =>
   attempts
     .filter(({ isForgotten, request }) => !isForgotten && !(isCaller && isCopy(request.message)))

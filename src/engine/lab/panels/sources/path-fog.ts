@@ -8,11 +8,11 @@ import { FOG, type TintedLabel } from '../label.ts'
 import { originalOf, sentMessageOf } from '../message-content.ts'
 import {
   linkOf,
-  type Message,
   type MessageBox,
   type MessageRows,
   messageOf,
   NO_PAGE,
+  type PathMessage,
   positionOf,
   withChange,
   withSent,
@@ -25,13 +25,13 @@ const MAX_IN_FOG = 50
 export interface SeenMessages {
   readonly rows: MessageRows
   /** The latest that were sent in the fog. A message's text can be read only as it leaves. */
-  readonly inFog: readonly Message[]
+  readonly inFog: readonly PathMessage[]
 }
 
 export const NOTHING_SEEN: SeenMessages = { rows: [], inFog: [] }
 
 /** An answer proves that its request has arrived, but not which of several attempts. */
-const withAnswered = (rows: MessageRows, { info }: MessageRecord, answer: Message): MessageRows => {
+const withAnswered = (rows: MessageRows, { info }: MessageRecord, answer: PathMessage): MessageRows => {
   const asked = rows
     .flat()
     .filter(

@@ -13,7 +13,7 @@ import type { LiveLabel } from '../live-label.ts'
 import { attemptOf, gistOf, isCopy, originalOf, resultOfReply, sentMessageOf } from '../message-content.ts'
 import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../shapes/path.ts'
 
-export interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
+export interface PathMessage extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
   /** Absent in a row that has only a mark. */
   readonly id?: MessageRecord['id']
   readonly op?: MessageRecord['info']['op']
@@ -29,7 +29,7 @@ export interface MessageBox {
   readonly marks: { readonly [note: string]: LiveLabel }
 }
 
-export type MessageRows = readonly (readonly Message[])[]
+export type MessageRows = readonly (readonly PathMessage[])[]
 
 export const NO_PAGE: PanelPageContext = { setupEndUs: 0, colourOf: () => undefined }
 
@@ -66,7 +66,7 @@ export const linkOf = (message: MessageRecord, boxes: readonly MessageBox[]): Pa
 }
 
 /** `event` is the one that sends it. */
-export const messageOf = (record: MessageRecord, link: PathLink, event: TraceEvent, run: RunView): Message => {
+export const messageOf = (record: MessageRecord, link: PathLink, event: TraceEvent, run: RunView): PathMessage => {
   const { id, info } = record
   const key = attemptOf(record, run).session?.seq
   const text = `${textOf(record, event, run)}${key === undefined ? '' : ` #${key}`}`
@@ -90,15 +90,15 @@ export const overlap = (a: PathLink, b: PathLink): boolean =>
   Math.min(a.from, a.to) < Math.max(b.from, b.to) && Math.min(b.from, b.to) < Math.max(a.from, a.to)
 
 /** A message goes below any that it would cross or may be the answer to, and below its sender's for other requests. */
-const mustFollow = (message: Message, earlier: Message): boolean =>
+const mustFollow = (message: PathMessage, earlier: PathMessage): boolean =>
   message.from === earlier.to ||
   (message.from === earlier.from && message.op !== earlier.op) ||
   (message.mark ?? earlier.mark ?? message.slow ?? earlier.slow) !== undefined ||
   overlap(message, earlier)
 
-export const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boolean): MessageRows => {
+export const withSent = (rows: MessageRows, sent: PathMessage, keepsFirstLoss: boolean): MessageRows => {
   const { from, to, text, op } = sent
-  const involvesSender = (earlier: Message): boolean => earlier.from === from || earlier.to === from
+  const involvesSender = (earlier: PathMessage): boolean => earlier.from === from || earlier.to === from
   const previous = rows.findLast(row => row.some(involvesSender))?.findLast(involvesSender)
   const isRetry =
     previous?.fate === 'lost' &&
@@ -115,7 +115,7 @@ export const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boole
     : rows.with(-1, [...last, message])
 }
 
-export const withChange = (rows: MessageRows, { id }: MessageRecord, change: Partial<Message>): MessageRows =>
+export const withChange = (rows: MessageRows, { id }: MessageRecord, change: Partial<PathMessage>): MessageRows =>
   rows.map(row => row.map(message => (message.id === id ? { ...message, ...change } : message)))
 
 /** A message also counts as slow if its receiver has since got one that is drawn well below it. */
@@ -163,7 +163,7 @@ export const observeMessages = (
     if (link === undefined) continue
     if (sentMessageOf(effect, event)) {
       const slow = isSlowed(message.from, message.to, run) ? 'leaves' : undefined
-      const sent: Message = { ...messageOf(message, link, event, run), mark: marked?.mark, slow }
+      const sent: PathMessage = { ...messageOf(message, link, event, run), mark: marked?.mark, slow }
       rows = withSent(rows, sent, run.lab.departures !== undefined)
     }
     marked = undefined
@@ -177,7 +177,7 @@ export const observeMessages = (
     : rows
 }
 
-const isSlowAndOnItsWay = ({ slow, fate }: Message): boolean => slow !== undefined && fate === undefined
+const isSlowAndOnItsWay = ({ slow, fate }: PathMessage): boolean => slow !== undefined && fate === undefined
 
 /**
  * The last `count` rows, after as many earlier ones at most whose slow messages have yet to arrive. A mark that stands
@@ -194,14 +194,14 @@ export const latestRows = (rows: MessageRows, count: number): MessageRows => {
   )
 }
 
-const tintOf = ({ fate, value }: Message, { colourOf }: PanelPageContext): Tint =>
+const tintOf = ({ fate, value }: PathMessage, { colourOf }: PanelPageContext): Tint =>
   fate === 'arrived' || fate === 'unknown'
     ? (value && colourOf(value)) || 'plain'
     : fate === 'lost'
       ? 'bad'
       : 'highlight'
 
-export const arrowOf = (message: Message, pageContext: PanelPageContext): PathArrow => {
+export const arrowOf = (message: PathMessage, pageContext: PanelPageContext): PathArrow => {
   const { from, to, text, mark, slow, fate } = message
   const label = { text, tint: tintOf(message, pageContext) }
   return {
