@@ -19,6 +19,7 @@ const READING_MS = 2000
 /** As fast as one presses the arrows to compare values. */
 const KEY_GAP_MS = 200
 const MAX_MEMORY_MB = 400
+const VERDICT = /design passes|days? fails?\.|fails in run|undecided\.|over budget/
 const [RIGHT, LEFT, DOWN] = ['\x1b[C', '\x1b[D', '\x1b[B']
 
 interface Timing {
@@ -98,8 +99,8 @@ const measure = async (brief: Brief, choices: Choices, readingMs: number, home: 
     terminal.send(DOWN)
     await terminal.runUntil(() => selectedOf(terminal.screen()) !== selected)
     const keyMs = performance.now() - pressedMs
-    const weekMs = await msUntil(/Confirming|Press (enter|\d)|over budget/, startMs)
-    const endMs = await msUntil(/Press (enter|\d)|over budget/, startMs)
+    const weekMs = await msUntil(new RegExp(`Confirming|${VERDICT.source}`), startMs)
+    const endMs = await msUntil(VERDICT, startMs)
     const pids = processTree(terminal.pid).map(({ pid }) => pid)
     const sizesKb = `${spawnSync('ps', ['-o', 'rss=', '-p', pids.join()]).stdout}`.trim().split(/\s+/).map(Number)
     const passMs = terminal.screen().includes('design passes') ? endMs : null

@@ -82,11 +82,11 @@ export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
       terminal.send(RIGHT)
       await show('‹ 2 ›', 1500)
       terminal.send(' ')
-      await show('Press enter to see why', 4000)
+      await show('enter why', 4000)
       terminal.send('\r')
       await show('pages a second', 8000)
       terminal.send(ESCAPE)
-      await terminal.runUntil('Press enter to see why')
+      await terminal.runUntil('enter why')
       terminal.send(DOWN)
       await show('› cache', 1000)
     },

@@ -59,10 +59,10 @@ export const verdictOnDays = (
   if (first === undefined) return { kind: 'solved', text: '' }
   const shown = days[shownIndex]!
   if (shown.isPassed)
-    return { kind: 'lost', text: `This day goes well, but day ${first + 1} does not. Press ${first + 1} to watch it.` }
+    return { kind: 'lost', text: `This day goes well, but day ${first + 1} does not. Pick its number to watch it.` }
   const mistakes = shownIndex === first ? reasonsForWrongSetting(lab.puzzle!, lab, { settings, commands: [] }) : []
   const next = failed.find(index => index > shownIndex)
-  const wayOn = next === undefined ? '' : ` Press ${next + 1} to see day ${next + 1} fail.`
+  const wayOn = next === undefined ? '' : ` Day ${next + 1} fails too.`
   const text = `Day ${shownIndex + 1} fails. ${mistakes[0]?.text ?? shown.cause}${wayOn}`
   return { kind: 'lost', text, reasons: [...mistakes, ...shown.reasons] }
 }

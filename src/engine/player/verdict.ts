@@ -54,8 +54,8 @@ export const explainWin = (goal: Goal, run: StageRun): string => {
 }
 
 const describeWayBack = ({ switches, moves }: PageControls, reason: Reason | undefined): string => {
-  if (moves.length > 0) return switches.length > 0 ? 'Turn a switch, or press u to go back.' : 'Press u to go back.'
-  return switches.length === 0 || reason?.advises ? '' : 'Try another setting.'
+  if (switches.length === 0 || reason?.advises) return ''
+  return moves.length > 0 ? 'Try another setting, or other moves.' : 'Try another setting.'
 }
 
 const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun, wayBack?: string): Verdict => {

@@ -20,8 +20,7 @@ import { onShareKey } from '../screens/share/share-keys.ts'
 import { shareViewOf } from '../screens/share/share-view.ts'
 import { WHAT_IF_KEYS } from '../screens/what-if/what-if-keys.ts'
 import { DIGITS, type KeyDescription, QUIT_KEYS } from '../widgets/key-names.ts'
-import { digitsUpTo } from '../widgets/prose/numbered-options.ts'
-import { ANY_KEY, BACKSPACE, ENTER, ESCAPE, TAB } from '../widgets/screen/common-keys.ts'
+import { ANY_KEY, BACKSPACE, chooseHint, ENTER, ESCAPE, TAB } from '../widgets/screen/common-keys.ts'
 import { type BoundKey, bindKeys, type KeyTable, OTHER, rowsOfTable, withResults } from '../widgets/screen/key-table.ts'
 import { isShortPane, layoutOf } from '../widgets/screen/layout.ts'
 import type { AppUpdateResult } from './app-message.ts'
@@ -117,7 +116,7 @@ const SHARE_KEYS: Table = [
   {
     keys: DIGITS,
     when: (model, _, digit) => Number(digit) <= shareOptionsOf(model),
-    footer: model => ({ key: digitsUpTo(shareOptionsOf(model)).join(' '), label: 'choose' }),
+    footer: chooseHint(),
     press(model, _, digit) {
       const { lab, showList = [] } = definitionOf(model).exportedRun?.() ?? {}
       const { state, notice = null, effects = [] } = onShareKey(model.sharedRunCode!, digit, model, lab, showList)

@@ -69,7 +69,7 @@ describe('a certificate rotation', () => {
     ['c space s x', 2],
   ])('takes back only the hasty step of %s', (keys, rightSteps) => {
     const trial = rotationAfter(keys)
-    expect(trial.words).toContain('Press u to go back.')
+    expect(trial.rows.at(-1)).toMatch(/enter try again +u undo/)
     expect(trial.press('u').lesson.run.session.moves).toHaveLength(rightSteps)
   })
 

@@ -19,13 +19,15 @@ it('a remark explains a miss, and the learner can carry on', () => {
 })
 
 it('a stop says what is under way, and that space goes on', () => {
-  expect(play(openMoves('w r l'), 'd w').words).toContain(
-    'A request from Alice has no answer yet. Press space to go on',
-  )
+  const { words, rows } = play(openMoves('w r l'), 'd w')
+  expect(words).toContain('A request from Alice has no answer yet. Play on')
+  expect(rows.at(-1)).toContain('space play')
 })
 
 it('a loss has its cause and the way back', () => {
-  expect(play(openMoves('w r k', CRASH_RULE), 'k').words).toContain('✗ Nobody restarts n1. Press u to go back.')
+  const { words, rows } = play(openMoves('w r k', CRASH_RULE), 'k')
+  expect(words).toContain('✗ Nobody restarts n1. |')
+  expect(rows.at(-1)).toMatch(/^ enter try again +u undo/)
 })
 
 it('a move after a win replaces the explanation with "You reached the goal earlier"', () => {
@@ -58,7 +60,7 @@ it('a run is not at rest while repeated writes are still being replicated', () =
 it('a stop does not ask for a move that has been made already', () => {
   const wordsAfter = keys => play(new Trial(bundledCourse).openLesson('start/one-click'), keys).words
   expect(wordsAfter('w')).toContain('Press d')
-  expect(wordsAfter('d 2 w')).toContain('has no answer yet. Press space to go on.')
+  expect(wordsAfter('d 2 w')).toContain('has no answer yet. Play on.')
 })
 
 it('a miss is explained at its answer, without waiting for the last acknowledgement', () => {

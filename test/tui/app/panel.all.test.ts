@@ -65,7 +65,7 @@ test('the footer offers no answer while options are hidden', () => {
   const pages = lesson.pages.map(page => ({ ...page, blocks: [...page.blocks, ...page.blocks] }))
   const trial = new Trial({ ...bundledCourse, lesson: () => ({ ...lesson, pages }) }, PANEL)
   expect(trial.openPage(lesson.id, 'ask-for-the-name').rows.at(-1)).toMatch(/enter read on(?!.*answer)/)
-  expect(trial.readOn().rows.at(-1)).toContain('1 2 3 answer')
+  expect(trial.readOn().rows.at(-1)).toContain('pick a number')
 })
 
 test('a tall picture scrolls, and says so', () => {

@@ -17,12 +17,12 @@ const NAMES = { '↑': 'up', '↓': 'down', '←': 'left', '→': 'right', esc: 
 /** At the end of a list only one key of a pair can work, and one digit may stand for what is chosen already. */
 const SETS = [['up', 'down'], ['left', 'right'], ['home', 'end'], ['>', '<'], ['d', 'D'], [...'0123456789']]
 
-/** Reads keys as the learner sees them, such as `1-3 or ↑↓ enter`. */
+/** Reads keys as the learner sees them, such as `1-3` or `↑↓←→`. */
 const keysIn = text =>
   text
     .replace(/[↑↓←→]/g, ' $& ')
     .split(' ')
-    .filter(word => word !== '' && word !== 'or')
+    .filter(word => word !== '')
     .flatMap(word => {
       if (word === 'a-z') return 'a'
       const [, from, to] = /^(\d)-(\d)$/.exec(word) ?? []
@@ -52,9 +52,6 @@ const movesOf = ({ screen }) => {
   return screen.kind === 'lesson' || screen.kind === 'experiment' ? ['h'] : []
 }
 
-/** Its whole job is to say something. */
-const ONLY_TELLS = 'why that answer is right or wrong'
-
 const idleKeysOf = trial => {
   const model = { ...trial.readOn().model, notice: null }
   const rows = screenText(model)
@@ -75,7 +72,7 @@ const idleKeysOf = trial => {
       results.getOrInsertComputed(key, () => outcomeOf(model, rows, key)),
     )
   return shown.flatMap(({ key, label }) => {
-    const named = label === ONLY_TELLS ? [] : keysIn(key)
+    const named = keysIn(key)
     const setOf = one => SETS.find(set => set.includes(one))?.filter(other => named.includes(other)) ?? [one]
     return named.filter(one => !setOf(one).some(works)).map(one => `${one} (${label})`)
   })

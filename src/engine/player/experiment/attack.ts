@@ -12,8 +12,6 @@ import type { Verdict } from '../verdict.ts'
 import { amountsTo, runOfAttempt, stepsOfAttempt } from './attempt.ts'
 import type { ExperimentPlan, Scene } from './plan.ts'
 
-export const WAY_BACK = 'Press u to undo, or ! to start again.'
-
 export const hasWon = (goal: Goal, run: RunView): boolean =>
   isGoalReached(goal, run) && !goal.deadEnds.some(({ when }) => conditionHolds(when, run))
 
@@ -65,9 +63,6 @@ const isRepeatOf = (
   )
 }
 
-const withWayBack = ({ text, advises }: Pick<Reason, 'text' | 'advises'>): string =>
-  advises ? text : `${text} ${WAY_BACK}`
-
 /** The goal's explanation describes the run at the win, so it is no longer shown after a further action. */
 export const verdictOnWin = ({ id, successExplanation }: Goal, { acts }: ExperimentPlan, run: RunView): Verdict => {
   const wonUs = run.goals[id]?.atUs ?? run.nowUs
@@ -78,7 +73,7 @@ export const verdictOnWin = ({ id, successExplanation }: Goal, { acts }: Experim
 /** The loss is explained by the first of the `reasons`, or else by what the goal still lacks. */
 const verdictOnLoss = (goal: Goal, run: RunView, reasons: readonly Reason[]): Verdict => ({
   kind: 'lost',
-  text: withWayBack(reasons[0] ?? { text: describeMiss(goal, run), advises: false }),
+  text: reasons[0]?.text ?? describeMiss(goal, run),
   reasons,
 })
 
@@ -104,8 +99,8 @@ const verdictAtRest = (written: Goal, scene: Scene, plan: ExperimentPlan, run: R
   if (reasons[0]) return { kind: 'open', text: reasons[0].text, reasons }
   const [unmet] = failedPartsOf(goal, run, true)
   if (unmet === undefined && goal.parts.length > 0)
-    return { kind: 'lost', text: `The steps are met, but not in a way that counts. ${WAY_BACK}`, reasons }
-  const miss = `That has not met "${(unmet ?? goal).description}". Carry on, or press u to undo.`
+    return { kind: 'lost', text: 'The steps are met, but not in a way that counts.', reasons }
+  const miss = `That has not met "${(unmet ?? goal).description}". Carry on, or undo.`
   return { kind: 'open', text: isWholeTry ? miss : '', reasons }
 }
 

@@ -11,7 +11,7 @@ import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { describeMiss, reasonsForLoss, remarksOn } from '../reasons.ts'
 import type { Verdict } from '../verdict.ts'
-import { verdictOnWin, WAY_BACK } from './attack.ts'
+import { verdictOnWin } from './attack.ts'
 import { amountsTo } from './attempt.ts'
 import type { Act, ExperimentPlan, TimedAct } from './plan.ts'
 
@@ -59,7 +59,7 @@ export const verdictOnTask = (goal: Goal, plan: ExperimentPlan, run: RunView, ah
   if (isGoalReached(goal, run)) return verdictOnWin(goal, plan, run)
   if (whyGoalIsUnreachable(goal, run) !== null) {
     const reasons = reasonsForLoss(goal, run, false)
-    const wayBack = plan.acts.length > 0 ? WAY_BACK : 'Press ! to start again.'
+    const wayBack = plan.acts.length > 0 ? 'Press u to undo, or ! to start again.' : 'Press ! to start again.'
     return { kind: 'lost', text: `${reasons[0]?.text ?? describeMiss(goal, run)} ${wayBack}`, reasons }
   }
   const wrongKnob = describeWrongKnob(goal, run)

@@ -79,8 +79,6 @@ const PAGE_KEYS: SystemKeys = [
     label: 'choose a setting',
     when: ({ simulatedSystem }, _, digit) => Number(digit) <= simulatedSystem.system.presets.length,
     inHelp: offersPresets,
-    footer: state =>
-      offersPresets(state) && { key: `1-${state.simulatedSystem.system.presets.length}`, label: 'choose a setting' },
     press: ({ page, simulatedSystem }, _, digit) => ({
       state: { page, simulatedSystem: runExperimentsOnPreset(simulatedSystem.system, Number(digit) - 1) },
       focus: 'stage',

@@ -6,7 +6,7 @@ import { resultTitlesOf, SEEDS } from '../../../design/judge-design.ts'
 import { editState } from '../../widgets/edit-state.ts'
 import { CURSOR_KEYS, DIGITS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import { cursorAfterKey, withViKeys } from '../../widgets/prose/list.ts'
-import { CHOOSE, ENTER, ESCAPE, idle, leave, SPEED, TAB } from '../../widgets/screen/common-keys.ts'
+import { CHOOSE, chooseHint, ENTER, ESCAPE, idle, leave, SPEED, TAB } from '../../widgets/screen/common-keys.ts'
 import type { PracticeScreenContext, ScreenContext } from '../../widgets/screen/context.ts'
 import { type FooterHint, type KeyTable, OTHER, when, within } from '../../widgets/screen/key-table.ts'
 import { scrollWindowOf } from '../../widgets/screen/scroll.ts'
@@ -310,13 +310,6 @@ const DAY_KEYS: Table<PracticeScreenContext> = [
   idle(),
 ]
 
-const dayHint = (state: DesignState): FooterHint | false => {
-  if (!isOnBoard(state) || !currentTryOf(state)) return false
-  const count = resultTitlesOf(state.challenge).length
-  if (isOnOpenBoard(state)) return { key: `1-${count}`, label: 'a day', priority: 2 }
-  return count === 1 ? { key: '1', label: 'the day', priority: 1 } : { key: `1-${count}`, label: 'a day', priority: 1 }
-}
-
 const otherDayHint = (state: DesignState): FooterHint | false => {
   const { view, challenge } = state
   if (view.kind === 'day') return { key: 'd', label: 'next day', short: 'day' }
@@ -331,7 +324,7 @@ const ROUND_KEYS: Table<PracticeScreenContext> = [
     keys: DIGITS,
     label: "a day's report",
     inHelp: (state, _, digit) => currentTryOf(state)?.results[Number(digit) - 1] !== undefined,
-    footer: dayHint,
+    isMain: isOnBoard,
     press: (state, _, digit) => openDay(state, Number(digit) - 1),
   },
   {
@@ -367,7 +360,7 @@ const RESTART_KEYS: Table = [
   {
     keys: ['1', '2'],
     when: (state, _, digit) => digit === '1' || hasRounds(state),
-    footer: { label: 'start again', priority: 4 },
+    footer: chooseHint(),
     press: (state, context, digit) => restart(state, digit === '2', context),
   },
   { ...ESCAPE, keys: ['escape', 'backspace'], named: ['escape'], footer: BACK, press: toBoard },

@@ -2,12 +2,10 @@ import { dirname } from 'node:path'
 import { nextExerciseInProject, startsFromPreviousSolution } from '../../../course/exercises/exercise.ts'
 import { LANGUAGES, languageOfFile, otherLanguage } from '../../../course/exercises/language.ts'
 import { withLearnerInjectedFault } from '../../../exercise/run/scenario.ts'
-import { sanitizeLine } from '../../terminal/sanitize.ts'
 import { ARROWS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import { ENTER, ESCAPE, idle, LEAVE, SPEED, scrollArticle, TAB } from '../../widgets/screen/common-keys.ts'
 import type { PracticeScreenContext, ScreenContext } from '../../widgets/screen/context.ts'
 import { computed, type KeyTable, OTHER, quietWhile, when, within } from '../../widgets/screen/key-table.ts'
-import { isShortPane } from '../../widgets/screen/layout.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { activityAfterLesson } from '../home/lesson-end.ts'
 import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
@@ -133,7 +131,7 @@ const FILE_KEYS: Table = [
   {
     keys: ['t'],
     label: 'the next tip',
-    footer: state => !showsFullWidthText(state) && !passes(state) && 'tip',
+    footer: state => !showsFullWidthText(state) && !passes(state) && { label: 'tip', priority: 1 },
     press: showNextTip,
   },
   {
@@ -171,14 +169,15 @@ const FILE_KEYS: Table = [
     {
       keys: ['r'],
       label: 'read the task',
-      footer: { label: 'task', isAbove: true },
+      isMain: () => true,
+      footer: state => ({ label: 'task', priority: passes(state) ? -1 : 1 }),
       press: state => switchMode(state, state.mode === 'task' ? 'run' : 'task'),
     },
     {
       keys: ['s'],
       label: 'read our solution',
       whyNot: (state, context) => !hasSolution(state, context) && NOTICES_UNTIL_PASS.solution,
-      footer: state => !passes(state) && { label: 'our solution', isAbove: true },
+      footer: state => !passes(state) && { label: 'our solution', priority: 0.5 },
       press: state => switchMode(state, state.mode === 'solution' ? 'run' : 'solution'),
     },
   ]),
@@ -188,9 +187,10 @@ const FILE_KEYS: Table = [
 const NEXT_VIEW: Table<ExerciseState>[number] = {
   ...TAB,
   when: tabKeyDestinationInExercise,
-  footer: (state, context) =>
-    !showsFullWidthText(state) &&
-    !isShortPane(context) && { label: tabKeyDestinationInExercise(state, context)!.label, priority: 1 },
+  footer(state, context) {
+    const { label, mode } = tabKeyDestinationInExercise(state, context)!
+    return { label, priority: mode === 'timeline' && state.panelGroupIndex === 0 ? 0 : 1 }
+  },
   press(state, context) {
     const { mode, panelGroupIndex, focus } = tabKeyDestinationInExercise(state, context)!
     return { state: { ...state, mode, panelGroupIndex }, focus }
@@ -275,7 +275,7 @@ const REPLAY_KEYS: Table<Watching> = [
   {
     keys: ['n'],
     label: 'another failing run',
-    footer: ({ attempt }) => attempt.verdict.replays.length > 1 && { label: 'another run', isAbove: true },
+    isMain: ({ attempt }) => attempt.verdict.replays.length > 1,
     press(state) {
       const { length } = state.attempt.verdict.replays
       return {
@@ -284,11 +284,11 @@ const REPLAY_KEYS: Table<Watching> = [
       }
     },
   },
-  computed(({ judgingSetup }, context) =>
+  computed(({ judgingSetup }) =>
     judgingSetup.exercise.keys.map(({ key, label }) => ({
       keys: [key],
       label,
-      footer: () => !isShortPane(context) && { label: sanitizeLine(label), isAbove: true },
+      isMain: () => true,
       press: addFault,
     })),
   ),

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Lines } from '../../widgets/prose/lines.tsx'
 import { StyledText } from '../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps } from '../../widgets/screen/context.ts'
+import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { bodyColumnsOf, isShortPane, layoutOf } from '../../widgets/screen/layout.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { drawExerciseStage, drawShortPane } from './exercise-stage.ts'
@@ -9,9 +10,11 @@ import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
 import { fullWidthTextOf } from './full-width-text.ts'
 import { verdictLines } from './verdict-prose.ts'
 
+const ANOTHER_RUN: KeyHint = { key: 'n', label: 'another run' }
+
 export const ExerciseScreen = ({ context, state }: ScreenComponentProps<ExerciseState>): ReactNode => {
   const { judgingSetup, playback, mode } = state
-  const { id, title, warmUp } = judgingSetup.exercise
+  const { id, title, warmUp, keys } = judgingSetup.exercise
   const { exercises } = context.course
   const layout = layoutOf(context.size)
   const isShort = isShortPane(context)
@@ -36,6 +39,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
       {...common}
       {...(mode === 'timeline' && hasRun ? { fullWidthLines: stage } : { stage })}
       screenReaderGetsFullStage
+      movesUnderStage={hasRun ? [...keys, ...(state.attempt.verdict.replays.length > 1 ? [ANOTHER_RUN] : [])] : []}
       prose={<Lines lines={verdictLines(state, layout, context.theme)} />}
     />
   )

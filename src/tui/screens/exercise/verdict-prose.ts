@@ -64,9 +64,8 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   if (verdict.status !== 'passed') return ['plain', '']
   if (!hasEnoughRunsToPass(judgingSetup))
     return ['plain', 'That is too few to count. Open the exercise without --runs.']
-  if (state.attempt.search?.status === 'running')
-    return ['plain', 'The judge tries new runs until one breaks a rule. Press * to stop.']
-  return ['plain', 'That is good evidence, though not a proof. Press enter to read our solution.']
+  if (state.attempt.search?.status === 'running') return ['plain', 'The judge tries new runs until one breaks a rule.']
+  return ['plain', 'That is good evidence, though not a proof.']
 }
 
 const remarkLines = (state: ExerciseState, columns: number): Line[] => {

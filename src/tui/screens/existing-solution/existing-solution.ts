@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { LEAVE } from '../../widgets/screen/common-keys.ts'
+import { chooseHint, LEAVE } from '../../widgets/screen/common-keys.ts'
 import type { KeyTable } from '../../widgets/screen/key-table.ts'
 
 /** The state of the screen that asks whether to continue an exercise that was started in another folder. */
@@ -13,7 +13,7 @@ export interface ExistingSolutionPromptState {
 export const EXISTING_SOLUTION_KEYS: KeyTable<ExistingSolutionPromptState> = [
   {
     keys: ['1', '2'],
-    footer: 'choose',
+    footer: chooseHint(),
     press(state, _, digit) {
       const { id, existingPath, freshPath } = state
       const location = digit === '1' ? { folder: dirname(existingPath), existingPath } : { folder: dirname(freshPath) }

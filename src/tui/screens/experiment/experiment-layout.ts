@@ -107,7 +107,7 @@ export const layOutExperiment = (state: ExperimentRun, parts: ViewParts, context
       stage: { id: parts.stageId, height, rows },
     },
     controlsAcross,
-    unlistedKeys: unlistedKeys.faults,
+    unlistedKeys,
     hasTimeBar,
     showsText,
     verdictLines: isHidden ? captionOf(blocks, { ...room, rows: repeatedRows }, theme) : [],

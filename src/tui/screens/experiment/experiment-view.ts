@@ -118,7 +118,7 @@ const wordsOf = (state: ExperimentState, size: Size, theme: Theme, areNotesAside
     return {
       head: [],
       lines: listLines(state, list, size, theme),
-      blocks: [wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)],
+      blocks: [wrapAfterPrefix(line('When: ', 'dim'), momentLineOf(state, list), columns)],
     }
   if (!hasBegun(state)) return { head: [], lines: [], blocks: [] }
   const notes = areNotesAside ? [] : notesOf(state, columns, theme)

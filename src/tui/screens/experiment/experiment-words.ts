@@ -44,7 +44,7 @@ export const listLines = (
 ): readonly Line[] => {
   const { letter, cursor } = list
   const offers = rowsOf(list)
-  const moment = wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)
+  const moment = wrapAfterPrefix(line('When: ', 'dim'), momentLineOf(state, list), columns)
   const head = [
     line(list.kind !== 'whole' && letter === 'h' ? 'Heal what?' : FAULT_KEYS[letter].question, 'title'),
     ...(list.kind === 'whole' ? padded(moment, Math.max(moment.length, Math.ceil(MOMENT_COLUMNS / columns))) : []),

@@ -268,9 +268,7 @@ const whyOnlyNow = (state: ExperimentRun): string | false =>
 
 const chooseHint = (state: ExperimentRun): FooterHint => {
   const digits = digitsInList(state)
-  const typed = digits.filter(digit => digit <= 9)
   return {
-    key: typed.length > 1 ? `${typed[0]}-${typed.at(-1)} or ↑↓ enter` : 'enter',
     label: digits.length > 1 ? 'choose' : FAULT_KEYS[listOf(state).letter].verb,
   }
 }

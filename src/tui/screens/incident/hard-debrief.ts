@@ -134,7 +134,12 @@ export const hardDebriefPages = (context: ScreenContext, state: HardState): read
     ...cluePages(state),
     waysPage(state),
     outagePage(state),
-    followUpPage(context, state, describeAftermath(simulation), 'Press d, and change the design of this shop.'),
+    followUpPage(
+      context,
+      state,
+      describeAftermath(simulation),
+      'You can prevent it by changing the design of this shop.',
+    ),
   ]
   const press = (): IncidentTransition => ({ state, leadsTo: { kind: 'design', brief: preventionBriefOf(incident) } })
   return pages.map(page => ({ ...page, key: { key: 'd', label: 'prevent it in a design', press } }))

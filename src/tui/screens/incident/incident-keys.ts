@@ -1,12 +1,22 @@
 import { INCIDENTS_PSEUDO_LESSON_ID } from '../../../course/learner/progress.ts'
 import { DIGITS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import { digitsUpTo, type NumberedOptions } from '../../widgets/prose/numbered-options.ts'
-import { BACKSPACE, ENTER, ESCAPE, idle, LEAVE, leave, stay, TAB } from '../../widgets/screen/common-keys.ts'
+import {
+  BACKSPACE,
+  chooseHint,
+  ENTER,
+  ESCAPE,
+  idle,
+  LEAVE,
+  leave,
+  stay,
+  TAB,
+} from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { byMode, computed, type KeyRow, type KeyTable, OTHER, when } from '../../widgets/screen/key-table.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import { savedIncidentShareText } from './incident-entries.ts'
-import { incidentPageOf, showEvidence, takesFullWidth } from './incident-page.ts'
+import { incidentPageOf, showEvidence } from './incident-page.ts'
 import {
   type IncidentPhase,
   type IncidentState,
@@ -152,11 +162,10 @@ const NO_DESIGN: Table[number] = { keys: ['d'], whyNot: ({ level }) => NO_DESIGN
 const CHOOSE_OPTION: Table[number] = computed((state, context) => {
   const page = incidentPageOf(state, context)
   const { options = [] } = page
-  const hint = { key: `1-${options.length}`, label: 'choose', priority: 1, isAnswer: state.phase.kind === 'menu' }
   return [
     {
       keys: DIGITS.slice(0, options.length),
-      footer: () => !takesFullWidth(page, context) && hint,
+      footer: () => state.phase.kind === 'menu' && chooseHint(),
       press: (_, __, digit) => choose(state, options[Number(digit) - 1]!),
     },
   ]

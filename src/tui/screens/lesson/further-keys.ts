@@ -8,15 +8,16 @@ import { hintLine, type KeyHint } from '../../widgets/screen/keys.tsx'
 export interface FurtherKeys {
   readonly people: readonly KeyHint[]
   readonly faults: readonly KeyHint[]
+  /** Set where the page has a list of its own, beside which they would be clutter unless there is plenty of room. */
+  readonly areOptional?: boolean
 }
 
 export const NO_FURTHER_KEYS: FurtherKeys = { people: [], faults: [] }
 
-/** The rows that begin and end the list, and the keys for which it has no room. */
+/** The rows that end the list, and the fault keys if it has no room for them. */
 export interface PlacedKeys {
-  readonly above: readonly Line[]
   readonly below: readonly Line[]
-  readonly unlisted: FurtherKeys
+  readonly unlisted: readonly KeyHint[]
 }
 
 const INDENT = line('  ')
@@ -29,21 +30,13 @@ export const rowsOfKeys = (hints: readonly KeyHint[], columns: number): readonly
     GAP_COLUMNS,
   ).map(row => [...INDENT, ...row])
 
-/** The fault keys get their rows first, because they are there before the people's. */
-export const placeFurtherKeys = (
-  keys: FurtherKeys,
-  columns: number,
-  rowsAbove: number,
-  rowsBelow: number,
-): PlacedKeys => {
-  const people = rowsOfKeys(keys.people, columns)
+/** Only fault keys that are not optional may take the last blank row. Help lists all that are left out. */
+export const placeFurtherKeys = (keys: FurtherKeys, columns: number, blankRows: number): PlacedKeys => {
   const faults = rowsOfKeys(keys.faults, columns)
-  const hasRoom = (rows: readonly Line[], count: number): boolean =>
+  const all = [...faults, ...rowsOfKeys(keys.people, columns)]
+  const fits = (rows: readonly Line[], count: number): boolean =>
     rows.length <= count && rows.every(row => lineWidth(row) <= columns)
-  if (!hasRoom(faults, rowsBelow)) return { above: [], below: [], unlisted: keys }
-  if (hasRoom([...faults, ...people], rowsBelow))
-    return { above: [], below: [...faults, ...people], unlisted: NO_FURTHER_KEYS }
-  return hasRoom(people, rowsAbove)
-    ? { above: people, below: faults, unlisted: NO_FURTHER_KEYS }
-    : { above: [], below: faults, unlisted: { ...keys, faults: [] } }
+  if (fits(all, blankRows - 1)) return { below: all, unlisted: [] }
+  if (fits(faults, keys.areOptional ? blankRows - 1 : blankRows)) return { below: faults, unlisted: [] }
+  return { below: [], unlisted: keys.areOptional ? [] : keys.faults }
 }

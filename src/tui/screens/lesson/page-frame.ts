@@ -3,7 +3,7 @@ import { goalsOfTask } from '../../../course/play/task.ts'
 import { blankLine, type Line, line, truncateRows } from '../../terminal/line.ts'
 import type { Size } from '../../terminal/size.ts'
 import type { Theme } from '../../terminal/theme.ts'
-import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../../terminal/wrap-text.ts'
+import { wrapAfterPrefix, wrapToWidth } from '../../terminal/wrap-text.ts'
 import { fitWords, oneOf, stacked, wrapped } from '../../widgets/prose/forms.ts'
 import { padded } from '../../widgets/prose/line-blocks.ts'
 import { clearQuestionEndings } from '../../widgets/prose/question-endings.ts'
@@ -13,7 +13,7 @@ import { layoutOf } from '../../widgets/screen/layout.ts'
 import type { PagedText, PagedView } from '../../widgets/screen/pager.ts'
 import type { LessonState } from './lesson-state.ts'
 import { fitPage } from './page-lines.ts'
-import { pageMessageOf, promptOf, reasonBehindTipOf, waitingLine } from './page-message.ts'
+import { messageWords, pageMessageOf, promptOf, reasonBehindTipOf, waitingLine } from './page-message.ts'
 import { moreHintOf } from './page-more.ts'
 import { pageStageOf } from './page-run.ts'
 import { planStage, type StagePlan } from './page-stage.ts'
@@ -28,12 +28,12 @@ export const stagePlanOf = (state: LessonState, { size }: ScreenContext): StageP
   planStage(pageStageOf(state), layoutOf(size))
 
 /** What the page has to say about its run, even while the words are hidden. */
-const verdictLineOf = (state: LessonState, theme: Theme): Line | null => {
-  if (kindOf(state).isExplained?.(state)) return null
-  return pageMessageOf(state, theme) ?? (kindOf(state).isAtWork?.(state) ? waitingLine(state) : null)
+const remarksOnRun = (state: LessonState, theme: Theme): readonly Line[] => {
+  if (kindOf(state).isExplained?.(state)) return []
+  const message = pageMessageOf(state, theme)
+  const waiting = message.length === 0 && kindOf(state).isAtWork?.(state) ? waitingLine(state) : null
+  return waiting ? [waiting] : message
 }
-
-const inOneParagraph = (text: Line): Line => text.map(span => ({ ...span, text: span.text.replaceAll('\n', ' · ') }))
 
 /** The verdict or the open question across the screen, for a view that hides the words. */
 export const wideVerdictOf = (
@@ -41,7 +41,6 @@ export const wideVerdictOf = (
   { columns, rows }: Size,
   theme: Theme,
 ): { readonly lines: readonly Line[]; readonly isCut: boolean } => {
-  const verdict = verdictLineOf(state, theme)
   const asked = unplayedPredictionOf(state)
   if (asked) {
     const question = wrapped(clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)!)
@@ -50,7 +49,8 @@ export const wideVerdictOf = (
       isCut: false,
     }
   }
-  const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
+  const verdict = remarksOnRun(state, theme).flatMap((text, index) => [...line(index ? ' · ' : ''), ...text])
+  const lines = verdict.length === 0 ? [] : wrapToWidth(verdict, columns)
   return { lines: truncateRows(lines, { columns, rows }, theme), isCut: lines.length > rows }
 }
 
@@ -66,15 +66,15 @@ export const pageWordsOf = (
 ): Required<Pick<PagedText, 'lines' | 'pinned'>> => {
   const layout = { ...layoutOf(size), rows }
   const { lines } = fitPage(state, layout, theme)
-  const wrap = (text: Line | null): readonly Line[] =>
-    text === null ? [] : wrapToWidth(text, wrapWidthOf(layout.proseColumns, theme))
+  const wrap = (message: readonly (Line | null)[]): readonly Line[] =>
+    fitWords(messageWords(message), { columns: layout.proseColumns, rows }, theme)
   const answer = answerOfPage(state)
   const isAmongWords = showsSolvedText(state) || (answer !== null && feedbackOnAnswer(answer) !== null)
-  const verdict = isAmongWords ? [] : wrap(verdictLineOf(state, theme))
+  const verdict = isAmongWords ? [] : wrap(remarksOnRun(state, theme))
   const fullest =
     verdict.length === 0
-      ? wrap(promptOf(state, hasTurnedSwitch))
-      : [...wrap(reasonBehindTipOf(state, theme)), ...verdict]
+      ? wrap([promptOf(state, hasTurnedSwitch)])
+      : [...wrap([reasonBehindTipOf(state, theme)]), ...verdict]
   const room = theme.screenReader ? Number.POSITIVE_INFINITY : rows - lines.length
   const message = fullest.length <= room || (verdict.length > 0 && !layout.isLow) ? fullest : verdict
   const hasGap = message.length > 0 && (message.length < room || (message.length > room && !layout.isLow))

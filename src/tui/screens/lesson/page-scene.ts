@@ -70,10 +70,16 @@ export const peopleOnPage = (page: LessonState): readonly PersonKey[] =>
 export const hintOfPerson = ({ key, label }: PersonKey): KeyHint => ({ key, label: sanitizeLine(label) })
 
 /** The people's keys and the fault keys, unless they are the page's moves or would be taken for those of its goal. */
-export const furtherKeysOf = (page: LessonState): FurtherKeys =>
-  faultGoalOf(page) || kindOf(page).openGoal?.(page)
-    ? NO_FURTHER_KEYS
-    : { people: peopleOnPage(page).map(hintOfPerson), faults: faultHintsOf(page) }
+export const furtherKeysOf = (page: LessonState): FurtherKeys => {
+  const kind = kindOf(page)
+  if (faultGoalOf(page) || kind.openGoal?.(page)) return NO_FURTHER_KEYS
+  const quiet = (hint: KeyHint): KeyHint => ({ ...hint, isQuiet: true })
+  return {
+    people: peopleOnPage(page).map(hintOfPerson).map(quiet),
+    faults: faultHintsOf(page).map(quiet),
+    areOptional: kind.goalInPlay?.(page) !== undefined,
+  }
+}
 
 /** The people's keys, where they stand among the page's moves. */
 export const peopleAmongMoves = (page: LessonState): readonly KeyHint[] =>

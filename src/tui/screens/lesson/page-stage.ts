@@ -264,17 +264,12 @@ const blankRowsUnderControls = (stage: PageStage, layout: Layout): number => {
   return Math.max(rest > MIN_STORY_ROWS - plan.gap ? 1 : 0, rest - ROOMY_STORY_ROWS)
 }
 
-const placeKeysOf = (stage: PageStage, layout: Layout): PlacedKeys => {
-  const { gap, controlRows } = planStage(stage, layout)
-  const rowsAbove = layout.sideColumns > 0 || controlRows === 0 ? 0 : gap
-  const columns = layout.sideColumns || layout.stageColumns
-  return placeFurtherKeys(
+const placeKeysOf = (stage: PageStage, layout: Layout): PlacedKeys =>
+  placeFurtherKeys(
     stage.furtherKeys ?? NO_FURTHER_KEYS,
-    columns,
-    rowsAbove,
+    layout.sideColumns || layout.stageColumns,
     blankRowsUnderControls(stage, layout),
   )
-}
 
 /** The controls, the tries and the story, under `picture` if they share its column. */
 const drawColumn = (
@@ -292,9 +287,9 @@ const drawColumn = (
   const isStoryPictured = currentPicturesOf(stage, layout).panels.some(({ section }) => section === 'story')
   const controls = plan.controls === 'elsewhere' ? [] : controlsOf(stage, layout, plan.controls === 'packed', theme)
   const gap = plan.gap ? [blankLine] : []
-  // The further keys take the place of the gaps around the controls, unless there are rows for both.
+  // The further keys take the place of the gap under the controls, unless there are rows for both.
   const fillsGap = keys.below.length > 0 && keys.below.length === blankRowsUnderControls(stage, layout)
-  const gapAbove = picture.length === 0 || controls.length === 0 ? [] : keys.above.length > 0 ? keys.above : gap
+  const gapAbove = picture.length === 0 || controls.length === 0 ? [] : gap
   const above = [...picture, ...gapAbove, ...controls, ...keys.below]
   if (table && plan.triesRows > 0) {
     // The table grows into the story's rows, except for the few of a story that the page asks for.
@@ -323,7 +318,7 @@ const drawColumn = (
 export interface LaidOutStage {
   readonly height: number
   /** The further keys for which the stage has no room. The screen shows them in the row below it. */
-  readonly unlistedKeys: FurtherKeys
+  readonly unlistedKeys: PlacedKeys['unlisted']
   draw(top: number): readonly Line[]
   /** The id of the node or message in a cell, counted from the picture's top. Unset if no picture is drawn. */
   readonly hitTest?: ((x: number, y: number) => string | null) | undefined
@@ -338,9 +333,9 @@ export const layOutPageStage = (
 ): LaidOutStage => {
   const { rows, stageColumns: columns } = layout
   const { table, furtherKeys = NO_FURTHER_KEYS } = stage
-  if (isStageEmpty(stage)) return { height: 0, unlistedKeys: furtherKeys, draw: () => [] }
+  if (isStageEmpty(stage)) return { height: 0, unlistedKeys: [], draw: () => [] }
   if (theme.screenReader || stage.showsOnlyTries) {
-    const { below, unlisted } = placeFurtherKeys(furtherKeys, columns, 0, Number.POSITIVE_INFINITY)
+    const { below, unlisted } = placeFurtherKeys(furtherKeys, columns, Number.POSITIVE_INFINITY)
     const controls = [...stage.drawControls(columns, false, theme), ...below, blankLine]
     const lines = [
       ...(theme.screenReader ? describeStage(stage, layout, theme) : []),

@@ -3,12 +3,11 @@ import type { Progress } from '../../../course/learner/progress.ts'
 import { gradeAnswer } from '../../../course/questions/grade.ts'
 import { DIGITS, describeIdleKey, formatKeyboardKey, isDigitKey } from '../../widgets/key-names.ts'
 import { ERASING_KEYS } from '../../widgets/prose/text-field.ts'
-import { ENTER } from '../../widgets/screen/common-keys.ts'
+import { chooseHint, ENTER } from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { KeyRow, KeyTable } from '../../widgets/screen/key-table.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import { CERTAINTY_KEYS, certaintyKeysOf, isCertaintyKey, onAnswerInputKey, submitNumber } from './answer-input.ts'
-import { INSTRUCTIONS } from './question-lines.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 export const QUIZ_RETRY_KEY = '!'
@@ -62,16 +61,19 @@ export const describeIdleKeyInQuestion = ({ feedback, input }: QuizState, key: s
     : describeIdleKey(key, 'Press enter to go on.')
 }
 
-const answerHintOf = (quiz: QuizState): KeyHint => {
+const INSTRUCTIONS = {
+  single: 'pick a number',
+  multiple: 'mark all that are right',
+  order: 'put them in order',
+  estimate: 'type a number',
+  line: 'pick a line',
+} as const
+
+const answerHintOf = (quiz: QuizState, { optionCursor }: ScreenContext): KeyHint => {
   const { kind } = currentQuizQuestion(quiz)
-  return {
-    key: kind === 'estimate' ? '0-9' : `1-${quiz.input.displayOrder.length}`,
-    label: INSTRUCTIONS[kind],
-    isWayOn: true,
-    isAnswer: true,
-    ...(kind === 'multiple' && { short: 'mark all right ones' }),
-    ...(kind === 'estimate' && { short: 'type' }),
-  }
+  if (kind === 'multiple') return { ...chooseHint(INSTRUCTIONS.multiple), short: 'mark all right ones' }
+  if (kind === 'estimate') return { ...chooseHint(INSTRUCTIONS.estimate), short: 'type' }
+  return optionCursor === undefined ? chooseHint(INSTRUCTIONS[kind]) : { key: 'enter', label: 'choose', isWayOn: true }
 }
 
 /** The boxes for "sure" and "guess" appear once the learner has used them. */
@@ -93,7 +95,7 @@ export const answerKeys = <State, Result>(
   press: (state: State, context: ScreenContext, key: string) => Result,
   priority = 0,
 ): KeyTable<State, Result> => [
-  { keys: DIGITS, footer: state => ({ ...answerHintOf(quizOf(state)), priority }), press },
+  { keys: DIGITS, footer: (state, context) => answerHintOf(quizOf(state), context), press },
   ...CERTAINTY_KEYS.map(
     ({ key, arrow }, index): KeyRow<State, Result> => ({
       keys: [key, arrow],

@@ -21,14 +21,6 @@ import { illustrationPanel } from './illustration.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 import { type AskedQuantity, readNumber } from './read-number.ts'
 
-export const INSTRUCTIONS = {
-  single: 'answer',
-  multiple: 'mark all that are right',
-  order: 'put them in order',
-  estimate: 'type a number',
-  line: 'choose a line',
-} as const
-
 const codeOf = (question: GradableQuestion): readonly string[] =>
   'code' in question && question.code ? question.code.trimEnd().split('\n') : []
 

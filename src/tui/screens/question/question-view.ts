@@ -17,7 +17,7 @@ export const questionViewOf = (
   quiz: QuizState,
   layout: Layout,
   { theme }: ScreenContext,
-  { heading, remark }: { readonly heading?: Line; readonly remark?: Line | null } = {},
+  { heading, remark }: { readonly heading?: Line; readonly remark?: Line | undefined } = {},
 ): PagedView & { readonly columns: number } => {
   const { rows, stageColumns } = layout
   const question = currentQuizQuestion(quiz)

@@ -1,6 +1,6 @@
 import { QUESTIONS_PER_ROUND, quizTopicOfTrack } from '../../../course/quiz/quiz-topic.ts'
 import { whereAnswerIsExplained } from '../../../course/quiz/scores.ts'
-import { DIGITS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
+import { DIGITS, LEFT_RIGHT, stepOf, UP_DOWN } from '../../widgets/key-names.ts'
 import type { NumberedOptions } from '../../widgets/prose/numbered-options.ts'
 import { ENTER, ESCAPE, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
 import type { PracticeScreenContext, ScreenContext } from '../../widgets/screen/context.ts'
@@ -61,8 +61,6 @@ export const retryKey = (footer: FooterHint): KeyRow<TopicQuizState, Transition>
   press: (state, { progress }) => withQuestionLoading(retryMistakes(state, progress)),
 })
 
-const rangeOf = ({ digits }: NumberedOptions): string => (digits.length > 1 ? `1-${digits.length}` : '1')
-
 const startOffered = ({ topic }: TopicQuizState, { course, progress }: ScreenContext, digit: number): Transition =>
   startRound(roundsOnOffer(topic, course, progress)[digit - 1]!)
 
@@ -75,9 +73,9 @@ export const OPENING_KEYS: QuizKeys = [
   {
     keys: DIGITS,
     when: ({ topic }, context, digit) => openingOptionsOf(topic, context).digits.includes(Number(digit)),
-    footer: ({ topic }, context) => ({ key: rangeOf(openingOptionsOf(topic, context)), label: 'choose a round' }),
     press: (state, context, digit) => startOffered(state, context, Number(digit)),
   },
+  { keys: UP_DOWN, when: ({ topic }, context) => openingOptionsOf(topic, context).digits.length > 1, footer: 'choose' },
   LEAVE,
   idle('Choose a round, and press enter.'),
 ]
@@ -119,10 +117,9 @@ export const SCORECARD_KEYS: QuizKeys = [
   {
     keys: DIGITS,
     when: (state, _, digit) => scorecardOptionsOf(state).digits.includes(Number(digit)),
-    footer: (state, { optionCursor }) =>
-      optionCursor === undefined && { key: rangeOf(scorecardOptionsOf(state)), label: 'look again' },
     press: lookAgain,
   },
+  { keys: UP_DOWN, when: (_, { optionCursor }) => optionCursor === undefined, footer: 'look again' },
   { ...LEAVE, footer: (state, context) => needsEscape(state, context) && 'leave' },
   {
     ...ROUND,

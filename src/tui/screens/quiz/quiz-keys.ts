@@ -61,14 +61,11 @@ const START_ROUND: QuizKeys[number] = {
 const missedKeysOf = (state: TopicQuizState, context: PracticeScreenContext): QuizKeys => {
   const { pages, current } = paginateMissedQuestions(state, context)
   const missed = pages[current] ?? []
-  const last = missed.findLastIndex(({ page }) => page !== undefined) + 1
   const { optionCursor } = context
   return [
-    { keys: UP_DOWN, when: () => missed.length > 1, footer: { label: 'choose', priority: -2 } },
+    { keys: UP_DOWN, when: () => missed.length > 0, footer: { label: 'choose', priority: -1 } },
     {
       keys: DIGITS.slice(0, missed.length),
-      footer: () =>
-        last > 0 && { key: last === 1 ? '1' : `1-${last}`, label: 'read the page', short: 'read', priority: -1 },
       press(_, __, digit) {
         const { page } = missed[Number(digit) - 1]!
         const looked = { ...state, lookedUp: Number(digit) }

@@ -75,7 +75,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
       verdictLines={verdictLines}
       controls={controlsAcross}
       notice={context.notice ?? (list && describeRewind(state, list))}
-      readingHints={hasHints ? [...unlistedKeys, ...(hasTimeBar ? [] : [time])] : []}
+      movesUnderStage={hasHints ? [...unlistedKeys, ...(hasTimeBar ? [] : [time])] : []}
     />
   )
 }

@@ -112,7 +112,7 @@ const adviceOf = (state: SandboxState): string | null => {
   if (phase === 'at its limit') return describeLimit(state)
   if (phase === 'at rest')
     return state.plan.acts.length > 0 ? (state.future.result?.advice.result?.otherwise ?? null) : null
-  return stop && phase === 'stopped early' ? `${BEFORE[stop.before]} Act now, or press space.` : null
+  return stop && phase === 'stopped early' ? `${BEFORE[stop.before]} Act now, or play on.` : null
 }
 
 /** The verdict or else some advice, and then the tip. */

@@ -234,13 +234,17 @@ const CHOOSING_KEYS: Table = [
   {
     keys: UP_DOWN,
     label: 'choose',
-    footer: ({ place }) => place.kind !== 'watching' && { label: 'choose', priority: 2 },
+    footer: state => state.place.kind !== 'watching' && !chosenRowOf(state.place) && { label: 'choose', priority: 2 },
     press: (state, _, arrow) => moveCursor(state, stepOf(arrow)),
   },
   {
     keys: LEFT_RIGHT,
     label: 'change the row, or step',
-    footer: state => hasRowOrTime(state) && { label: isOnTime(state) ? 'step' : 'change', priority: 4 },
+    footer: state =>
+      hasRowOrTime(state) && {
+        ...(isOnTime(state) ? { label: 'step' } : { key: '↑↓←→', label: 'change' }),
+        priority: 4,
+      },
     waits: state => isSimulating(state) && !chosenRowOf(state.place),
     press: (state, _, arrow) => onSideways(state, stepOf(arrow)),
   },
@@ -262,21 +266,21 @@ const CHOOSING_KEYS: Table = [
   },
   {
     keys: ['0', ...DIGITS],
-    footer: state => typingTargetOf(state) !== null && { label: 'type any value', isAbove: true },
+    footer: state => typingTargetOf(state) !== null && { label: 'type any value', short: 'type', priority: 2.6 },
     press: onDigit,
   },
   {
     keys: ['u'],
     label: 'take the latest change back',
     whyNot: ({ place }) => draftsOf(place).length === 0 && 'There is no change to take back.',
-    footer: ({ place }) => place.kept.length > 0 && { label: 'undo', isAbove: true },
+    footer: ({ place }) => place.kept.length > 0 && { label: 'undo', priority: 2.4 },
     press: undo,
   },
   {
     keys: ['&'],
     label: 'back to the questions',
     inHelp: ({ place }) => place.kind !== 'menu' || place.kept.length > 0,
-    footer: ({ trail, place }) => (trail[0] ?? place).kind !== 'menu' && { label: 'other what-ifs', isAbove: true },
+    footer: ({ trail, place }) => (trail[0] ?? place).kind !== 'menu' && { label: 'other what-ifs', priority: 1.5 },
     press: state => ({ state: goTo(state, FIRST_MENU, []) }),
   },
   { keys: ['y'], label: 'share this what-if as a code', press: share },
@@ -286,7 +290,7 @@ const CHOOSING_KEYS: Table = [
       const { isLow, isSideBySide, sideColumns } = layoutOf(context.size)
       const { label } = nextViewOf(state, context)
       if (!isSideBySide || state.view !== 'picture') return { label, priority: 5 }
-      return isLow && sideColumns === 0 && { label, isAbove: true }
+      return isLow && sideColumns === 0 && { label, priority: 2.2 }
     },
     press(state, context) {
       const { view, focus } = nextViewOf(state, context)

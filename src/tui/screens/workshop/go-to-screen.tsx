@@ -46,7 +46,7 @@ const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): Re
   ])
   const examplePage = lessons[0] ? examplePageOf(lessons[0]) : 5
   const words = spaced(
-    `For lesson 1, page ${examplePage}, type 1.${examplePage} and press enter.${course.exercises.length > 0 ? ' For exercise 1, type e1.' : ''}`,
+    `For lesson 1, page ${examplePage}, type 1.${examplePage}.${course.exercises.length > 0 ? ' For exercise 1, type e1.' : ''}`,
     [[...line('Go to: '), ...line(`${typed}_`, 'accent')]],
     ({ rows }) => {
       const { first, end } = windowOfList(entries.length, selected, rows)

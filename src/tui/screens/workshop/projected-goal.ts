@@ -1,11 +1,12 @@
-import { blankLine, type Line } from '../../terminal/line.ts'
+import type { Line } from '../../terminal/line.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
+import { fitWords } from '../../widgets/prose/forms.ts'
 import { padded } from '../../widgets/prose/line-blocks.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
-import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
+import { bodyColumnsOf, bodySizeOf } from '../../widgets/screen/layout.ts'
 import { checklistLine } from '../lesson/checklist.ts'
 import { gameOf, type LessonState } from '../lesson/lesson-state.ts'
-import { pageMessageOf } from '../lesson/page-message.ts'
+import { messageWords, pageMessageOf } from '../lesson/page-message.ts'
 import { shownRunOf } from '../lesson/page-state.ts'
 import { goalTaskOfPage, openGoalOfGoalPage, routineOfPage } from '../lesson/tasks/kinds.ts'
 import { routineChecklistLine } from '../lesson/tasks/routine-lines.ts'
@@ -24,6 +25,6 @@ export const projectedGoalLines = (state: LessonState, { size, theme }: ScreenCo
     ? routineChecklistLine({ ...state, task: routine }, theme)
     : checklistLine(goal, isReached, shownRunOf(state).session, columns, theme)
   const words = wrapToWidth(checklist, columns)
-  const message = wrapToWidth(pageMessageOf(state, theme) ?? blankLine, columns)
+  const message = fitWords(messageWords(pageMessageOf(state, theme)), bodySizeOf(size), theme)
   return [...words, ...padded(message, Math.max(MESSAGE_ROWS, message.length))]
 }

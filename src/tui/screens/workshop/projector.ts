@@ -1,13 +1,12 @@
 import type { OptionFeedback } from '../../../course/questions/grade.ts'
 import { isPlaying, showsResult } from '../../../engine/player/playback-state.ts'
 import { DIGITS } from '../../widgets/key-names.ts'
-import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
 import { SKIP } from '../../widgets/screen/common-keys.ts'
 import type { KeyTable } from '../../widgets/screen/key-table.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/page-actions.ts'
 import { goalTaskOfPage, openGoalOfGoalPage, quizOfPage, routineOfPage } from '../lesson/tasks/kinds.ts'
-import { skipHintOf, TASK_PRIORITY } from '../lesson/tasks/task-kind.ts'
+import { skipHintOf } from '../lesson/tasks/task-kind.ts'
 import { isAnswerInputEmpty } from '../question/answer-input.ts'
 
 const showsUntouchedQuestion = (state: LessonState): boolean => {
@@ -15,22 +14,18 @@ const showsUntouchedQuestion = (state: LessonState): boolean => {
   return quiz !== null && isAnswerInputEmpty(quiz.input)
 }
 
-/**
- * The whole room reads the projector, so this names no move. The leader has them in the notes.
- *
- * @param readsOn Whether enter would show more of the text, instead of what it usually does.
- */
-export const instructorNotice = (state: LessonState, readsOn: boolean): string | null => {
+/** The whole room reads the projector, so this names no move. The leader has them in the notes. */
+export const instructorNotice = (state: LessonState): string | null => {
   const { run } = state
   if (showsUntouchedQuestion(state)) return 'Answer on your own screen.'
+  if (gradedOptions(state).length > 0) return 'Pick a number to see why that answer is right or wrong.'
   const goal = openGoalOfGoalPage(state)
   if (goal === undefined) return goalTaskOfPage(state) || routineOfPage(state) ? 'The goal is reached.' : null
-  if (isPlaying(run) && showsResult(run)) return null
-  if (isPlaying(run)) return readsOn ? 'The run is playing.' : 'Enter jumps to the next stop.'
+  if (isPlaying(run)) return showsResult(run) ? null : 'The run is playing.'
   return 'Try it in pairs. Press # when done, twice for help.'
 }
 
-export const gradedOptions = (state: LessonState): readonly OptionFeedback[] => {
+const gradedOptions = (state: LessonState): readonly OptionFeedback[] => {
   const quiz = quizOfPage(state)
   if (quiz === null || quiz.input.format === 'order') return []
   const { input, feedback } = quiz
@@ -49,11 +44,6 @@ export const INSTRUCTOR_KEYS: KeyTable<LessonState, LessonScreenTransition> = [
   {
     keys: DIGITS,
     when: (state, _, digit) => Number(digit) <= gradedOptions(state).length,
-    footer: state => ({
-      key: digitsUpTo(gradedOptions(state).length).join(' '),
-      label: 'why that answer is right or wrong',
-      priority: TASK_PRIORITY,
-    }),
     press(state, _, digit) {
       const { right, say, why } = gradedOptions(state)[Number(digit) - 1]!
       return { state, notice: `${digit} is ${right ? 'right' : 'wrong'}: "${say}" ${why}` }

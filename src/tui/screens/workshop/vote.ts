@@ -1,7 +1,6 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { DIGITS } from '../../widgets/key-names.ts'
-import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
-import { SKIP } from '../../widgets/screen/common-keys.ts'
+import { chooseHint, SKIP } from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import type { FooterHint, KeyRow, KeyTable } from '../../widgets/screen/key-table.ts'
 import type { WorkshopRole } from '../../widgets/workshop-state.ts'
@@ -59,10 +58,8 @@ const castVote = (vote: Vote, { workshop, nowMs }: ScreenContext, digit: string)
 }
 
 const voteHint = (vote: Vote): FooterHint | false => {
-  const { order, lastVoteRound } = vote.task
-  const hint = { key: digitsUpTo(order.length).join(' '), priority: TASK_PRIORITY }
-  if (lastVoteRound === 0) return { ...hint, label: 'vote', isAnswer: true }
-  return lastVoteRound < lastRoundOf(vote) && { ...hint, label: 'vote again', isWayOn: true }
+  const { lastVoteRound } = vote.task
+  return lastVoteRound < lastRoundOf(vote) && chooseHint(lastVoteRound === 0 ? 'vote by number' : 'vote again')
 }
 
 export const VOTE_DIGITS: KeyRow<Vote, LessonScreenTransition> = {

@@ -16,7 +16,7 @@ import { predictionOfPage } from '../lesson/tasks/kinds.ts'
 import type { PredictionTask } from '../lesson/tasks/prediction.ts'
 import { chosenOptionOf } from '../lesson/tasks/prediction-options.ts'
 import { progressEventForCurrentPage, turnPage } from '../lesson/turn-page.ts'
-import { gradedOptions, INSTRUCTOR_KEYS } from './projector.ts'
+import { INSTRUCTOR_KEYS } from './projector.ts'
 import { openVoteOf, PLAY_AFTER_VOTE, VOTE_DIGITS, VOTE_KEYS } from './vote.ts'
 import { requiredUnlockCode, unlocksCurrentPage } from './workshop.ts'
 
@@ -118,7 +118,7 @@ export const VOTE_BANNER_KEYS: Table = [
 
 /** Whether the rows below take the place of the task's in the footer. */
 export const hasWorkshopFooter = (state: LessonState, context: ScreenContext): boolean =>
-  voteOf(state, context) !== null || (isInstructor(state, context) && gradedOptions(state).length > 0)
+  voteOf(state, context) !== null
 
 /** Banners and votes also work outside a workshop. */
 export const WORKSHOP_PAGE_KEYS: Table = [

@@ -53,13 +53,10 @@ export const footerOf = (keys: Keys): readonly KeyHint[] => keys.flatMap(bound =
 export const mainKeysOf = (keys: Keys): readonly string[] => {
   const hinted = new Map(keys.map(bound => [hintOf(keys, bound), bound]))
   const hints = [...hinted.keys()].filter(hint => hint !== undefined)
-  const footer = fitCommonKeyHints(
-    hints.filter(({ isAbove }) => !isAbove),
-    Number.POSITIVE_INFINITY,
-  )
+  const footer = fitCommonKeyHints(hints, Number.POSITIVE_INFINITY)
   return [
     ...keys.flatMap(bound => bound.row.keys.filter(bound.isMain)),
-    ...[...footer, ...hints.filter(({ isAbove }) => isAbove)].flatMap(hint => hinted.get(hint)?.row.keys ?? []),
+    ...footer.flatMap(hint => hinted.get(hint)?.row.keys ?? []),
   ]
 }
 

@@ -2,6 +2,7 @@
 
 import { CURSOR_KEYS, describeIdleKey, stepOf, UP_DOWN } from '../key-names.ts'
 import { type KeyRow, OTHER } from './key-table.ts'
+import type { KeyHint } from './keys.tsx'
 import type { PagedText } from './pager.ts'
 
 export const ENTER = { keys: ['enter'], label: 'go on', isGeneral: true } as const
@@ -13,6 +14,10 @@ export const ESCAPE = { keys: ['escape'], label: 'go back; it never quits', isGe
 export const SKIP = { keys: [']'], label: 'skip this task' } as const
 
 export const CHOOSE = { keys: CURSOR_KEYS, named: UP_DOWN, label: 'choose' } as const
+
+/** The way on beside a numbered list. It names no key, because the list shows its digits. */
+export const chooseHint = (label = 'pick a number'): KeyHint => ({ key: '', label, isWayOn: true })
+
 export const FIRST_OR_LAST = { keys: ['home', 'end'], label: 'the first or the last' } as const
 
 /** For what covers a screen, and so also takes the keys that work everywhere else. */

@@ -20,10 +20,6 @@ export interface KeyHint {
   readonly isLast?: boolean
   /** Dims a key that works, but is not what the learner should press next. */
   readonly isQuiet?: boolean
-  /** Left out until the whole question has been shown, because no answer is taken before that. */
-  readonly isAnswer?: boolean
-  /** Puts a hint of the footer into the row above it. */
-  readonly isAbove?: boolean
   /** For a knob's key, the knob's current value. */
   readonly current?: string
   /** For a knob's key, all its values in the order in which the key cycles through them. */

@@ -17,3 +17,6 @@ export const readingHintsAfter = (notice: Line, hints: readonly KeyHint[], colum
   ])
   return forms.find(form => lineWidth(form) <= columns) ?? readingHintsAfter(notice, hints.slice(0, -1), columns)
 }
+
+export const widthOfHints = (hints: readonly KeyHint[]): number =>
+  lineWidth(readingHintsAfter([], hints, Number.POSITIVE_INFINITY))

@@ -20,7 +20,7 @@ import {
   stageStartColumn,
 } from './layout.ts'
 import { type PagedView, readsOn, stageTopOf, wordsInView } from './pager.ts'
-import { readingHintsAfter } from './reading-hints.ts'
+import { readingHintsAfter, widthOfHints } from './reading-hints.ts'
 
 export interface ScreenProps {
   readonly context: ScreenContext
@@ -70,8 +70,10 @@ export interface ScreenProps {
   readonly readsOn?: boolean
   /** False where `?` does not list the keys, as in a text that is being typed. */
   readonly hasHelp?: boolean
-  /** The keys for further reading, the most important first, in the row under the words. By default, the table's. */
+  /** The keys for further reading, the most important first, in the row under the words. */
   readonly readingHints?: readonly KeyHint[]
+  /** Keys that act on the run, for that same row. They stand under the stage if they fit there. */
+  readonly movesUnderStage?: readonly KeyHint[]
   /** Keeps that row blank under the words, unless it has a notice. */
   readonly hasHintsUnderStage?: boolean
 }
@@ -165,10 +167,8 @@ const footerHintsOf = (
   keys: readonly KeyHint[],
   hidesPane: boolean,
 ): readonly KeyHint[] => {
-  const own = [...(footerWord ? [{ key: '', label: footerWord }] : []), ...keys.filter(({ isAbove }) => !isAbove)]
-  const hints = readsOn
-    ? [READ_ON, ...own.filter(({ key, isAnswer }) => key !== 'enter' && key !== '' && !isAnswer)]
-    : own
+  const own = [...(footerWord ? [{ key: '', label: footerWord }] : []), ...keys]
+  const hints = readsOn ? [READ_ON, ...own.filter(({ key }) => key !== 'enter' && key !== '')] : own
   const tab = { key: 'tab', label: context.focus === 'prose' ? 'picture' : 'words', priority: Number.POSITIVE_INFINITY }
   const needsTab = hidesPane && hints.every(({ key }) => key !== 'tab')
   return fitCommonKeyHints(needsTab ? [...hints, tab] : hints, context.size.columns, hasHelp)
@@ -201,7 +201,7 @@ export const Screen = (given: ScreenProps): ReactNode => {
   const props = { ...given, ...panesOf(given) }
   const keys = use(FooterContext)
   const { context, fullWidthLines, edgeToEdge = false, verdictLines = [] } = props
-  const { readingHints = keys.filter(({ isAbove }) => isAbove) } = props
+  const { movesUnderStage = [], readingHints = movesUnderStage } = props
   const { size, theme, focus } = context
   const layout = layoutOf(size)
   const { noticeLines, noticeRows, controlRows, paneTopRow, rows } = divideRows(props)
@@ -220,7 +220,10 @@ export const Screen = (given: ScreenProps): ReactNode => {
   )
   const paneHeight = props.keptRows === undefined ? Math.max(rows, layout.rows) : rows
   const footer = footerHintsOf(props, keys, !showsBothPanes && fullWidthLines === undefined && stage.length > 0)
-  const noticeColumn = props.hasHintsUnderStage && noticeLines.length === 0 ? stageStartColumn(layout) : MARGIN_COLUMNS
+  const isUnderStage =
+    props.hasHintsUnderStage ??
+    (showsStage && movesUnderStage.length > 0 && widthOfHints(movesUnderStage) < layout.stageColumns)
+  const noticeColumn = isUnderStage && noticeLines.length === 0 ? stageStartColumn(layout) : MARGIN_COLUMNS
   const lastNoticeRow = readingHintsAfter(
     noticeLines.at(-1) ?? [],
     theme.screenReader ? [] : readingHints,

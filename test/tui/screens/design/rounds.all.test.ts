@@ -65,7 +65,7 @@ it('a round that was won with the last tip is marked on the board, in the debrie
 it('the first two tips leave no mark, and the second warns of the third', () => {
   const trial = openTickets().press('enter space t t')
   expect(trial.model.notice).toContain('A win after tip 3 is marked.')
-  expect(textOf(trial.press(FIRST_WIN))).toContain('Your design passes. Press enter.')
+  expect(textOf(trial.press(FIRST_WIN))).toContain('Your design passes.')
   expect(trial.model.progress.designs.get('tickets').wonWithTip.size).toBe(0)
 })
 

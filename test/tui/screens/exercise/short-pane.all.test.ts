@@ -67,7 +67,7 @@ describe.each([
 
   it('a pass says so, and enter opens our solution', () => {
     const trial = judged(passed, solution)
-    expect(verdictOf(trial)).toMatch(/Passed in 40 runs.*Press enter to read our solution\./)
+    expect(verdictOf(trial)).toMatch(/Passed in 40 runs.*not a proof\./)
     expect(textOf(trial.press('enter'))).toContain('our solution')
   })
 

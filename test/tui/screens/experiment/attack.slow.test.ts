@@ -51,11 +51,11 @@ describe('a goal that takes faults', () => {
   })
 
   it.each([
-    [1, 'w b', '✗ That leader knew of the first sale. Press u to undo, or ! to start again.'],
-    [1, 'k 2 w', '✗ A dead London cannot take over. Press u to undo, or ! to start again.'],
+    [1, 'w b', '✗ That leader knew of the first sale.'],
+    [1, 'k 2 w', '✗ A dead London cannot take over.'],
     [1, 'k 1', 'A dead Berlin sells nothing. Could it only seem dead?'],
-    [1, 'p 6 w w', 'That has not met "Alice gets an OK". Carry on, or press u to undo.'],
-    [3, 'w', '✗ The answer has arrived. Press u to undo, or ! to start again.'],
+    [1, 'p 6 w w', 'That has not met "Alice gets an OK". Carry on, or undo.'],
+    [3, 'w', '✗ The answer has arrived.'],
   ])('on page %i, says why %s fails', (page, keys, reason) => {
     const trial = play(open(page), keys)
     expect(trial.words).toContain(reason)

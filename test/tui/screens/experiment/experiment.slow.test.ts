@@ -168,9 +168,11 @@ describe('the four keys', () => {
     expect(open(PARTITION, puzzle + 1, 'k').model.notice).toContain('Solve it first')
   })
 
-  it('appear on the very first page only after its goal', () => {
-    expect(textOf(open('start/one-click', 1))).not.toMatch(/k kill/)
-    expect(textOf(open('start/one-click', 1, 'w d 2'))).toMatch(/k kill/)
+  it('appear on the very first page only after its goal, and only if there is room to spare', () => {
+    const large = { columns: 120, rows: 40 }
+    expect(textOf(open('start/one-click', 1, '', large))).not.toMatch(/k kill/)
+    expect(textOf(open('start/one-click', 1, 'w d 2', large))).toMatch(/k kill/)
+    expect(textOf(open('start/one-click', 1, 'w d 2'))).not.toMatch(/k kill/)
   })
 
   it("make the page's own fault first, and then open their list, also in somebody else's lesson", () => {

@@ -11,7 +11,7 @@ const wordsColumn = (trial: Trial) => trial.rows.slice(2).map(row => row.slice(0
 describe('at 80x24', () => {
   it.each([15, 16, 17, 18])('a page of %i lines has a blank row between its words and any keys', lines => {
     const column = wordsColumn(openToy(`## Full\nkeys: w\n\n${filler(lines)}\n\n### More: yet more\n\nMore.\n`))
-    const lastWords = column.findLastIndex(row => /^A line|press space/.test(row))
+    const lastWords = column.findLastIndex(row => /^A line|play the run/.test(row))
     expect(column[lastWords + 1]).toBe('')
   })
 
@@ -27,9 +27,9 @@ describe('at 80x24', () => {
   })
 
   it.each(['Short', 'A title that leaves no room'])('a verdict does not push off the title "%s"', title => {
-    const trial = openToy(`## ${title}\ngoal: both\nkeys: w r k\nmoves: at-once\n\n${filler(13)}\n`)
+    const trial = openToy(`## ${title}\ngoal: both\nkeys: w r k\nmoves: at-once\n\n${filler(14)}\n`)
     const column = wordsColumn(trial.press('k').play())
-    expect(column.join(' ')).toMatch(new RegExp(`^${title} +↑ page up.*Nobody restarts n1\\. Press u to go back\\.  `))
+    expect(column.join(' ')).toMatch(new RegExp(`^${title} +↑ page up.*Nobody restarts n1\\.  `))
   })
 
   it('a long answer keeps its title', () => {

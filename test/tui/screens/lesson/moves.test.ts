@@ -49,12 +49,13 @@ describe('on a page whose moves play at once', () => {
 
 describe('on a page whose moves wait for space', () => {
   it('the page says before the first move that moves wait for space', () => {
-    expect(page('').words).toContain('Time and your moves wait until you press space.')
+    expect(page('').words).toContain('Time and your moves wait until you play the run.')
   })
 
   it('moves stand in a numbered list until space', () => {
     const trial = page('').press('w r')
-    expect(trial.words).toContain('1. Alice writes 2. Bob reads Press space')
+    expect(trial.words).toContain('1. Alice writes 2. Bob reads |')
+    expect(trial.rows.at(-1)).toMatch(/^ enter play/)
     expect(timeBar(trial)).toContain('2 moves lined up')
     expect(timeBar(trial.press('u'))).toContain('1 move lined up')
     expect(trial.press('space').words).not.toContain('1. Alice writes')
@@ -68,7 +69,7 @@ describe('on a page whose moves wait for space', () => {
 describe('a goal that is out of reach', () => {
   it('says why, and u leads back to the last moment at which it could be reached', () => {
     const trial = page('moves: at-once').press('w k')
-    expect(trial.words).toContain('✗ Nobody restarts n1. Press u to go back.')
+    expect(trial.words).toContain('✗ Nobody restarts n1.')
     expect(trial.press('u').lesson).toMatchObject({ verdict: null, run: { session: { nowUs: 200_001 } } })
     expect(trial.press('r enter').lesson.task.reached).toEqual(['both'])
   })

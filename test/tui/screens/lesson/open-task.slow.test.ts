@@ -20,13 +20,13 @@ const WAYS_ON = {
   'a goal that is lost': 'enter try again',
   'a goal with switches': '↑↓←→ change',
   'a goal after a switch': '↑↓←→ change',
-  'a prediction': '1 2 3 answer',
-  'an operated machine': '1 2 3 choose',
+  'a prediction': 'pick a number',
+  'an operated machine': 'pick a number',
   'a machine after all its cases': 'enter try again',
   'a puzzle to break': 'make a move',
   'a puzzle to hold': '↑↓←→ change',
   'a tested puzzle': '↑↓←→ change',
-  'a page of incidents': '1 2 3 take an incident',
+  'a page of incidents': 'pick a number',
   'an experiment over an open goal': 'esc back',
   'before an attack': 'make a move',
   'an attack': 'make a move',
@@ -66,7 +66,7 @@ describe('after a failed try', () => {
     expect(footerOf(trial)).toMatch(/^enter try again/)
     expect(trial.words).toContain('✗')
     expect(keyConfirms(definitionOf(trial.model).keys(), 'enter')).toBe(true)
-    expect(footerOf(playToStop(trial.press('enter')))).toMatch(/^(make a move|1 2 3 choose)/)
+    expect(footerOf(playToStop(trial.press('enter')))).toMatch(/^(make a move|pick a number)/)
     expect(trial.words).not.toContain('✗')
   })
 })

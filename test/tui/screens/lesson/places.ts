@@ -23,7 +23,7 @@ const compact = (text: string): string => text.replace(/[\s·]/g, '')
 const pageRowsOf = ({ rows, model }: Trial): readonly string[] =>
   rows.slice(rows.findIndex(row => row.trim() !== '')).slice(0, model.size.rows)
 
-const verdictOf = ({ lesson, model }: Trial): string => compact(plainText(pageMessageOf(lesson, model.theme) ?? []))
+const verdictOf = ({ lesson, model }: Trial): string => compact(plainText(pageMessageOf(lesson, model.theme).flat()))
 
 /** The screen after a key that does nothing but bring a notice. A lost attempt refuses even a move. */
 const rowsWithNotice = (trial: Trial): readonly string[] => {

@@ -55,7 +55,7 @@ describe('a puzzle about finding settings that survive every scenario', () => {
     expect(text(trial)).toMatch(/✗ no needless retry.*1 ✓ a reply is lost.*2 ✗ replies are slow/s)
     expect(trial.lesson.verdict.text).toBe('Day 2 fails. The timeout is shorter than a slow reply takes.')
     expect(trial.press('1').play().lesson.verdict.text).toBe(
-      'This day goes well, but day 2 does not. Press 2 to watch it.',
+      'This day goes well, but day 2 does not. Pick its number to watch it.',
     )
     expect(text(trial.press('o'))).toContain('2 ○ replies are slow')
     expect(saved(trial).puzzleMoves).toBeNull()
@@ -132,7 +132,9 @@ it('counts a single move in the singular', () => {
 
 it('lets a person of the script act again only once the puzzle is solved, as an experiment', () => {
   const trial = days()
-  expect(text(trial)).not.toMatch(/ a Alice writes/)
-  expect(text(solveByKeys(trial))).toMatch(/ a Alice writes/)
-  expect(trial.press('a').screen.kind).toBe('experiment')
+  const help = () => text(trial.press('?'))
+  expect(help()).not.toMatch(/ a +Alice writes/)
+  solveByKeys(trial.press('escape'))
+  expect(help()).toMatch(/ a +Alice writes/)
+  expect(trial.press('escape a').screen.kind).toBe('experiment')
 })

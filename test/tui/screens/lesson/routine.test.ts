@@ -47,7 +47,7 @@ describe('a machine that the learner operates', () => {
 
   it('keeps the digit of a choice when an earlier one has gone', () => {
     const trial = openWorker('no-key').press('1')
-    expect(screenOf(trial)).toMatch(/2 note the message.*3 ack the message.*\n 2 3 choose/s)
+    expect(screenOf(trial)).toMatch(/2 note the message.*3 ack the message.*\n pick a number/s)
     expect(trial.press('1').words).toContain('You cannot choose 1 now. Press 2 or 3.')
     expect(routineOf(trial.play().press('down enter'))).toEqual(['send', 'note'])
   })

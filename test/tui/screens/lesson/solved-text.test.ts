@@ -43,7 +43,8 @@ describe('switches that are lined up', () => {
 
   it('explain the chosen value, and show no result', () => {
     const trial = open().press('right right').play()
-    expect(trial.words).toContain('The server stands next door. Press space to try it.')
+    expect(trial.words).toContain('The server stands next door. Play the run to try it.')
+    expect(trial.rows.at(-1)).toMatch(/(enter|space) play/)
     expect(trial.lesson.tries).toEqual([])
     expect(trial.events).not.toContainEqual(expect.objectContaining({ kind: 'goal-reached' }))
   })

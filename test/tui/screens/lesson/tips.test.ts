@@ -49,7 +49,7 @@ it('once nothing moves any more the screen says by itself whether the goal can s
 
 it('a loss on a page with switches and moves suggests both turning a switch and undoing', () => {
   const trial = new Trial(course).openPage('failures/byzantine', 'let-them-vote')
-  expect(trial.press('m r space').play().lesson.verdict.text).toMatch(/Turn a switch, or press u to go back\.$/)
+  expect(trial.press('m r space').play().lesson.verdict.text).toMatch(/Try another setting, or other moves\.$/)
 })
 
 it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {

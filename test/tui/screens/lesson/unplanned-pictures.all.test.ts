@@ -107,7 +107,7 @@ keys:
 test.each(['d 2 w w space', 'w space w d 2 space'])('%s is not one click with two charges', keys => {
   const trial = trialAfter('start/one-click', keys, 'alice-pays')
   expect(trial.events.map(({ kind }) => kind)).not.toContain('goal-reached')
-  expect(trial.words).toContain('Press u to go back')
+  expect(trial.rows.at(-1)).toMatch(/enter try again +u undo/)
 })
 
 test('the total of several clicks is told apart from the one that is drawn', () => {

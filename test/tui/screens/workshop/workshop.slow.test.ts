@@ -160,14 +160,14 @@ describe('in the room', () => {
   ])('with the pages %s, the counter and @ end at the last of them', (pages, counter) => {
     const trial = at(undefined, 'participant', workshop(`pages: [${pages}]`, LESSON, bundledCourse))
     expect(trial.rows[0]).toContain(counter)
-    expect(screen(trial.press('@'))).toContain('type 1.3 and')
+    expect(screen(trial.press('@'))).toContain('type 1.3.')
     expect(screen(trial.press('1 . 5 enter'))).toContain('Lesson 1 has pages 1 to 3.')
     expect(screen(trial.press('1 . 3 enter'))).toContain('A slow answer')
   })
 
   it('the example of @ is a page that the workshop file has', () => {
     const trial = at(undefined, 'participant', workshop('pages: [alice-pays, your-turn]', LESSON, bundledCourse))
-    const [, page] = /type 1\.(\d) and/.exec(screen(trial.press('@')))
+    const [, page] = /type 1\.(\d)\./.exec(screen(trial.press('@')))
     expect(trial.press(`1 . ${page} enter`).rows[0]).toContain(` ${page}/${page}`)
   })
 

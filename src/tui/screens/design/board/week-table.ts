@@ -101,20 +101,22 @@ const describeWeek = (state: DesignState, theme: Theme): Line => {
     return line(`Confirming with more runs: ${sum(partialResults.map(({ runs }) => runs))} so far…`)
   }
   if (tried === undefined)
-    return line(state.tries.length === 0 ? 'Press space to run the week.' : 'Changed since these results. Press space.')
-  if (tried.wins)
     return line(
-      `${markOf('passed', theme)} Your design passes${tried.usedLastTip ? ', with the last tip' : ''}. Press enter.`,
-      ['ok', 'strong'],
+      state.tries.length === 0 ? 'The week has not been run yet.' : 'The design has changed since these results.',
     )
+  if (tried.wins)
+    return line(`${markOf('passed', theme)} Your design passes${tried.usedLastTip ? ', with the last tip' : ''}.`, [
+      'ok',
+      'strong',
+    ])
   const { results } = tried
   const failed = results.filter(({ examples }) => examples.length > 0)
   // On the board of an open brief, enter opens the changes.
-  const why = `Press ${isOpen(challenge.brief) ? results.findIndex(({ passes }) => !passes) + 1 : 'enter'} to see why.`
+  const why = isOpen(challenge.brief) ? " Pick a day's number to see why." : ''
   const undecided = results.filter(isUndecided).length
   if (failed.length === 0 && undecided > 0)
     return line(
-      `${markOf('undecided', theme)} ${formatCount(undecided, 'day is', 'days are')} undecided. ${why}`,
+      `${markOf('undecided', theme)} ${formatCount(undecided, 'day is', 'days are')} undecided.${why}`,
       VERDICT_TONES.undecided,
     )
   // Only one day can fail in a later run, because that ends the week.
@@ -123,7 +125,7 @@ const describeWeek = (state: DesignState, theme: Theme): Line => {
     ? `"${late.title}" fails in run ${late.runs} of ${SEEDS.length}.`
     : `${formatCount(failed.length, 'day fails', 'days fail')}.`
   const excess = costOf(challenge.brief, choices) - challenge.round.budget
-  const text = failed.length > 0 ? `${failures} ${why}` : `It works, but is $${excess} over budget.`
+  const text = failed.length > 0 ? `${failures}${why}` : `It works, but is $${excess} over budget.`
   return line(`${markOf('failed', theme)} ${text}`, 'bad')
 }
 

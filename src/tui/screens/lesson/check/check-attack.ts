@@ -4,7 +4,6 @@ import { runToCompletion } from '../../../../engine/kernel/sliced.ts'
 import { type DefinitionPath, LabError } from '../../../../engine/lab/definition/lab-error.ts'
 import type { Goal } from '../../../../engine/lab/definition/tasks.ts'
 import { formatCommand } from '../../../../engine/lab/language/command-text.ts'
-import { WAY_BACK } from '../../../../engine/player/experiment/attack.ts'
 import { PLAIN_THEME } from '../../../terminal/theme.ts'
 import { fitWords, stacked } from '../../../widgets/prose/forms.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../widgets/screen/layout.ts'
@@ -29,7 +28,7 @@ export const hasRoomInAttack = (page: LessonState, message: string): boolean => 
 }
 
 const messagesOf = (goal: Goal): readonly (readonly [DefinitionPath, string])[] => {
-  const failed = (text: string): string => `${PLAIN_THEME.glyph.bad} ${text} ${WAY_BACK}`
+  const failed = (text: string): string => `${PLAIN_THEME.glyph.bad} ${text}`
   return [
     [['why'], goal.successExplanation ?? ''],
     ...goal.tips.map((text, index) => [['tips', index], `Tip: ${text}`] as const),

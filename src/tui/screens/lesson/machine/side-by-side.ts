@@ -25,7 +25,7 @@ import { countUsedRows, padded } from '../../../widgets/prose/line-blocks.ts'
 import { textLine } from '../../../widgets/prose/prose-lines.ts'
 import { bodyColumnsOf, type Layout, layoutOf, type Viewport } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
-import { pageMessageOf } from '../page-message.ts'
+import { messageWords, pageMessageOf } from '../page-message.ts'
 import { pageStageOf } from '../page-run.ts'
 import { type PageStage, picturesOf } from '../page-stage.ts'
 import { showsSolvedText } from '../page-state.ts'
@@ -156,7 +156,7 @@ const drawSideBySide = (state: LessonState, size: Viewport, theme: Theme): reado
       level(detailsOf(visit, pair), width),
     ),
     sharedViewOf(visit, theme),
-    message && narrow(wrapped(message)),
+    narrow(messageWords(message)),
     showsSolvedText(state) && narrow(prose(onceSolved)),
   )
   const lines = fitWords(words, { columns, rows: layout.rows }, theme)

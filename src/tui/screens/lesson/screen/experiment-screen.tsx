@@ -33,9 +33,11 @@ export const ExperimentScreen = ({ context, state }: ScreenComponentProps<Experi
       verdictLines={verdictLines}
       controls={controlsAcross}
       notice={context.notice ?? (list && describeRewind(state, list))}
-      readingHints={
-        list || context.notice ? [] : [...(isAttack(state) ? furtherReadingOf(state) : unlistedKeys), ...time]
-      }
+      {...(!list &&
+        !context.notice &&
+        (isAttack(state)
+          ? { readingHints: [...furtherReadingOf(state), ...time] }
+          : { movesUnderStage: [...unlistedKeys, ...time] }))}
     />
   )
 }

@@ -40,7 +40,7 @@ const tickingOf = (state: LessonState, { progress, theme }: ScreenContext): Less
     const transition = tickLesson(state, elapsedMs, progress)
     const hasStopped = state.run.playback.kind === 'scheduled' && !isPlaying(transition.state.run)
     // A notice from before the stop would distract from what the page says there.
-    const hasNews = hasStopped && pageMessageOf(transition.state, theme) !== null
+    const hasNews = hasStopped && pageMessageOf(transition.state, theme).length > 0
     return hasNews ? { ...transition, notice: transition.notice ?? null } : transition
   },
   isPlaying: () => isPlaying(state.run) || kindOf(state).isMoving?.(state) === true,

@@ -17,6 +17,7 @@ import { type NextActivity, shortLabelOfNextActivity } from '../../workshop/plan
 import type { LessonState } from '../lesson-state.ts'
 import { enterActionOf } from '../page-actions.ts'
 import { stagePlanOf } from '../page-frame.ts'
+import { isWaitingToPlay } from '../page-message.ts'
 import { triesTableOf } from '../page-run.ts'
 import { isPageDone } from '../page-status.ts'
 import { hasTimeBar } from '../run-status.ts'
@@ -105,7 +106,9 @@ export const spaceHint = (state: LessonState): FooterHint | false => {
   // The labels are equally long, so that the row holds still.
   const hint = { label: label.padEnd('replay'.length), priority: isAboutItsEnd ? 4.8 : 7 }
   if (enter.does === 'stay' && enter.next === 'play') return { ...hint, isWayOn: true }
-  if (!hasSomethingToShow || (enter.does !== 'stay' && enter.label === label)) return false
+  const repeatsEnter = label === 'jump' || (enter.does !== 'stay' && enter.label.split(' ')[0] === label)
+  if (!hasSomethingToShow || repeatsEnter) return false
+  if (isWaitingToPlay(state)) return hint
   // While an open task waits for the learner, its other keys are of more use than one that only shows the run again.
   const isMinor = enter.does === 'try-again' || (enter.does === 'stay' && (enter.next === 'move' || label === 'replay'))
   return isMinor

@@ -10,7 +10,7 @@ import { currentPageOf, isLastPage } from '../../../../course/play/page-position
 import { findRoute } from '../../../../course/route/route.ts'
 import { formatCount } from '../../../../engine/kernel/plural.ts'
 import { formatTimeOf } from '../../../stage/time-bar.ts'
-import { type Line, lineWidth } from '../../../terminal/line.ts'
+import type { Line } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
 import { countUsedRows, padded } from '../../../widgets/prose/line-blocks.ts'
@@ -18,8 +18,8 @@ import { StyledText } from '../../../widgets/prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../../../widgets/screen/context.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
 import { bodyColumnsOf, layoutOf, rowsAboveKeys } from '../../../widgets/screen/layout.ts'
-import { type PagedText, readsOn, wordsInView } from '../../../widgets/screen/pager.ts'
-import { readingHintsAfter } from '../../../widgets/screen/reading-hints.ts'
+import { type PagedText, wordsInView } from '../../../widgets/screen/pager.ts'
+import { readingHintsAfter, widthOfHints } from '../../../widgets/screen/reading-hints.ts'
 import { Screen } from '../../../widgets/screen/screen.tsx'
 import { describeStepsToQuiz } from '../../route/route-overview.ts'
 import { RouteProgressIndicator } from '../../route/route-progress-indicator.tsx'
@@ -27,10 +27,8 @@ import { instructorNotice } from '../../workshop/projector.ts'
 import { voteInstructionOf } from '../../workshop/vote.ts'
 import { chapterMarkOf } from '../chapter-mark.ts'
 import { describeExerciseOffers } from '../exercise-offer.ts'
-import type { FurtherKeys } from '../further-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { withFurtherReading } from '../page-frame.ts'
-import { furtherKeysOf } from '../page-scene.ts'
 import { describeDone, pageStatusOf } from '../page-status.ts'
 import { hasTimeBar, isPageLive } from '../run-status.ts'
 import { kindOf, unplayedPredictionOf } from '../tasks/kinds.ts'
@@ -96,7 +94,7 @@ const describeWhatFollows = (state: LessonState, context: ScreenContext): string
 }
 
 /** The row above the keys has room for one notice. These are the candidates, the most urgent first. */
-const noticeOf = (state: LessonState, context: ScreenContext, hasTextLeft = false): string | null => {
+const noticeOf = (state: LessonState, context: ScreenContext): string | null => {
   const { workshop, notice } = context
   if (state.opening) return notice
   const hasTip = tipsShownOf(state) > 0
@@ -105,7 +103,7 @@ const noticeOf = (state: LessonState, context: ScreenContext, hasTextLeft = fals
   const isOpen = !kindOf(state).isFinished(state)
   return (
     (isOpen ? notice : null) ??
-    (workshop.role === 'instructor' && !hasTip ? instructorNotice(state, hasTextLeft) : null) ??
+    (workshop.role === 'instructor' && !hasTip ? instructorNotice(state) : null) ??
     notice ??
     voteInstructionOf(state, workshop.role) ??
     (asked ? asked.knobSummary : describeWhatFollows(state, context))
@@ -161,40 +159,26 @@ const isColumnFull = (words: readonly Line[], view: PageView, { size, theme }: S
   !view.controlsAcross?.length &&
   countUsedRows(words) >= (view.columnRows ?? view.text.rows)
 
-/**
- * Adds the keys for which the stage had no room to a row, as far as they displace or shorten none of its `hints`.
- * The fault keys come all together, and before the people's.
- */
-const withFurtherKeys = (
-  { people, faults }: FurtherKeys,
-  hints: readonly KeyHint[],
-  columns: number,
-): readonly KeyHint[] => {
-  const rows = [[], faults].flatMap(last =>
-    [0, ...people.keys().map(index => index + 1)].map(count => [...hints, ...people.slice(0, count), ...last]),
-  )
-  return rows.findLast(row => lineWidth(readingHintsAfter([], row, Number.POSITIVE_INFINITY)) <= columns) ?? hints
-}
-
-/** Controls that stand across the screen take the further keys into their row. A projector may stack its switches. */
-const listAcross = (keys: FurtherKeys, { controlsAcross = [] }: PageView, { size }: ScreenContext) => {
-  const takesKeys = controlsAcross.length > 0 && !size.isProjected
-  const controls = takesKeys ? withFurtherKeys(keys, controlsAcross, bodyColumnsOf(size)) : controlsAcross
-  const isLeft = (hint: KeyHint): boolean => !controls.includes(hint)
-  return { controls, unlisted: { people: keys.people.filter(isLeft), faults: keys.faults.filter(isLeft) } }
-}
+/** Adds the fault keys to a row, unless they would displace or shorten one of its `hints`. */
+const withFaultKeys = (faults: readonly KeyHint[], hints: readonly KeyHint[], columns: number): readonly KeyHint[] =>
+  widthOfHints([...hints, ...faults]) <= columns ? [...hints, ...faults] : hints
 
 export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const title = titleOf(state, context)
   const view = viewOf(state, context)
-  const { text, timeline, controlsUnderWords = [] } = view
+  const { text, timeline, controlsUnderWords = [], controlsAcross = [], unlistedKeys = [] } = view
   const inView = wordsInView(text, context)
   const { lines, hints } = withFurtherReading(state, context, view, inView)
   const isFull = isColumnFull(inView, view, context)
   const usualHints = [...hints, ...timeInWords(state, view, context.theme)]
   const hintColumns = hintColumnsOf(state, context, view, isFull)
-  const { controls, unlisted } = listAcross(view.unlistedKeys ?? furtherKeysOf(state), view, context)
-  const row = withFurtherKeys(unlisted, usualHints, context.theme.screenReader ? Number.POSITIVE_INFINITY : hintColumns)
+  // Controls that stand across the screen take the fault keys into their row. A projector may stack its switches.
+  const controls = withFaultKeys(
+    controlsAcross.length > 0 && !context.size.isProjected ? unlistedKeys : [],
+    controlsAcross,
+    bodyColumnsOf(context.size),
+  )
+  const row = withFaultKeys(controls.length > controlsAcross.length ? [] : unlistedKeys, usualHints, hintColumns)
   // A tall stage takes the row of the hints, which then stand beside it, under the words.
   const hasHintsInPane = view.hasTallStage && context.notice === null && !context.theme.screenReader
   const below = [...controlsUnderWords, ...(hasHintsInPane ? [readingHintsAfter([], row, view.columns)] : [])]
@@ -211,7 +195,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       hasTallStage={view.hasTallStage ?? false}
       verdictLines={view.verdictLines ?? []}
       controls={controls}
-      notice={noticeOf(state, context, readsOn(text, context))}
+      notice={noticeOf(state, context)}
       readingHints={hasHintsInPane ? [] : context.notice === null ? row : usualHints}
       hasHintsUnderStage={isFull}
       footerWord={footerWordOf(state, view)}

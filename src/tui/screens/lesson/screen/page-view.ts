@@ -19,7 +19,6 @@ import { projectedAnswerOf } from '../../workshop/projected-answer.ts'
 import { projectedGoalLines } from '../../workshop/projected-goal.ts'
 import { controlsAcrossOf, drawControls } from '../draw-controls.ts'
 import { fullWidthPageLines } from '../full-width-page.ts'
-import type { FurtherKeys } from '../further-keys.ts'
 import type { LessonState } from '../lesson-state.ts'
 import { casesSideBySide } from '../machine/side-by-side.ts'
 import { drawNumberedControls, numberedControlsAcross } from '../numbered-controls.ts'
@@ -46,8 +45,8 @@ export interface PageView extends PagedView {
   readonly hasControlsOnStage?: boolean
   readonly controlsUnderWords?: readonly Line[]
   readonly controlsAcross?: readonly KeyHint[]
-  /** The further keys that the stage does not list. By default, that is all of them. */
-  readonly unlistedKeys?: FurtherKeys
+  /** The fault keys, if the stage has no room for them. */
+  readonly unlistedKeys?: readonly KeyHint[]
   /** The verdict, repeated under a view that hides the words. */
   readonly verdictLines?: readonly Line[]
 }
@@ -209,7 +208,7 @@ const computeView = (state: LessonState, context: ScreenContext, notice: string 
   if (quiz !== null)
     return questionViewOf(quiz, layout, context, {
       heading: questionHeadingOf(quiz),
-      remark: pageMessageOf(state, theme),
+      remark: pageMessageOf(state, theme)[0],
     })
   const result = questions && !state.opening ? drawLessonQuizResult(questions.results, layout, theme) : []
   const isHidden = !layout.isSideBySide && focus === 'stage' && result.length > 0

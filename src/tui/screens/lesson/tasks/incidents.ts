@@ -3,7 +3,7 @@ import { type Line, line } from '../../../terminal/line.ts'
 import { DIGITS } from '../../../widgets/key-names.ts'
 import { incidentFlawOf, savedIncidentShareText } from '../../incident/incident-entries.ts'
 import { type PageState, withTaskChanges } from '../page-state.ts'
-import { stayOnEnter, TASK_PRIORITY, type TaskKind, turnPageOnEnter } from './task-kind.ts'
+import { pickHint, stayOnEnter, type TaskKind, turnPageOnEnter } from './task-kind.ts'
 
 export interface IncidentsTask extends TaskOf<'incidents'> {
   /** The first result of each incident that is over, by id. */
@@ -34,12 +34,7 @@ export const incidentsKind: TaskKind<IncidentsTask> = {
     {
       keys: DIGITS,
       when: ({ task }, _, digit) => task.incidents.includes(digit),
-      footer: ({ task }) => ({
-        key: task.incidents.join(' '),
-        label: 'take an incident',
-        isWayOn: true,
-        priority: TASK_PRIORITY,
-      }),
+      footer: pickHint,
       press: (state, _, incident) => ({ state, incident }),
     },
   ],

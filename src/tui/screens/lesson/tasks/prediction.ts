@@ -30,8 +30,8 @@ import { type PageState, withRun, withTaskChanges } from '../page-state.ts'
 import { correctOptionEvents, feedbackOnAnswer, type Marks, optionWords } from './prediction-options.ts'
 import {
   type EnterAction,
+  pickHint,
   stayOnEnter,
-  TASK_PRIORITY,
   type TaskKeys,
   type TaskKind,
   type TaskTransition,
@@ -137,12 +137,7 @@ const PREDICTION_KEYS: TaskKeys<PredictionTask> = [
     {
       keys: DIGITS,
       when: ({ task }, _, digit) => Number(digit) <= task.order.length,
-      footer: ({ task }) => ({
-        key: digitsUpTo(task.order.length).join(' '),
-        label: 'answer',
-        isAnswer: true,
-        priority: TASK_PRIORITY,
-      }),
+      footer: pickHint,
       press: (state, _, digit) => answerPrediction(state, Number(digit)),
     },
     { ...ENTER, inHelp: () => false, press: (state, { progress }) => enter(state).perform(state, progress) },

@@ -43,13 +43,13 @@ import { showTipOrSolution } from './tip-key.ts'
 type PuzzleTransition = TaskTransition<PuzzleTask>
 
 const describeScore = ({ task, tries }: PuzzleState, moves: number): string => {
-  if (task.solution === 'showing') return 'That was the solution. Press ! to do it yourself.'
+  if (task.solution === 'showing') return 'That was the solution. Start again to do it yourself.'
   if (task.puzzle.kind === 'hold')
     return `Solved ${tries.length === 1 ? 'at the first try' : `in ${tries.length} tries`}. Your settings pass every test.`
   const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
   const comparison =
     moves > bestKnown
-      ? `It can be done in ${bestKnown}: press ! to try.`
+      ? `It can be done in ${bestKnown}.`
       : `That ${moves < bestKnown ? 'beats' : 'matches'} the best known solution.`
   return `Solved in ${formatCount(moves, 'move')}. ${comparison}`
 }
@@ -184,6 +184,15 @@ export const isUntested = ({ task }: PuzzleState): boolean =>
 
 export const restartPuzzle = (state: PuzzleState): PuzzleTransition => ({ state: restartAttempt(finishTesting(state)) })
 
+/** After the solution, and after a win that took more moves than it needs. */
+const invitesRestart = (state: PuzzleState): boolean => {
+  const { phase, solution, puzzle, lab } = state.task
+  if (phase === 'open') return false
+  const isLong =
+    puzzle.kind === 'break' && countPuzzleMoves(lab, currentPuzzleMoves(state)) > countPuzzleMoves(lab, puzzle.solution)
+  return solution === 'showing' || isLong
+}
+
 export const PUZZLE_KEYS: TaskKeys<PuzzleTask> = [
   {
     keys: DIGITS,
@@ -196,6 +205,7 @@ export const PUZZLE_KEYS: TaskKeys<PuzzleTask> = [
   { keys: ['space'], waits: needsResult },
   { keys: ['t'], waits: needsResult, press: state => showNextTip(finishTesting(state)) },
   { keys: ['!'], waits: needsResult, press: restartPuzzle },
+  { keys: ['!'], footer: state => invitesRestart(state) && { label: 'start again', short: 'restart', priority: 7.1 } },
   { keys: ['u'], press: state => undoInPuzzle(finishTesting(state)) },
 ]
 

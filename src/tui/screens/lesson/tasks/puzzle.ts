@@ -78,7 +78,7 @@ export const puzzleKind: TaskKind<PuzzleTask> = {
   prompt({ task, tries }) {
     if (task.phase === 'explained') return ''
     if (task.puzzle.kind === 'break') return null
-    return dayResultsOf(task).length + tries.length === 0 ? 'Set the switches, then press' : ''
+    return dayResultsOf(task).length + tries.length === 0 ? 'Set the switches, then play.' : ''
   },
   status(state, { kind }) {
     const { puzzle, days, phase } = state.task

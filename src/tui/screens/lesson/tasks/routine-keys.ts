@@ -28,7 +28,7 @@ import {
   withTurn,
 } from './routine-moves.ts'
 import { isOperating, openChoiceOf, type RoutineState, shownCaseOf, whyRunIsHidden } from './routine-state.ts'
-import { TASK_PRIORITY } from './task-kind.ts'
+import { pickHint } from './task-kind.ts'
 import { showTipOrSolution, tipLabelOf } from './tip-key.ts'
 
 const ALL_DIGITS = ['0', ...DIGITS]
@@ -73,16 +73,7 @@ const whyNoWayBack = ({ task }: Opened): string | false =>
   !task.visit.trial.previous && 'You have not chosen anything yet.'
 
 const CHOOSING_KEYS: KeyTable<Opened<ChoosingVisit>, Transition> = [
-  {
-    keys: ALL_DIGITS,
-    footer: ({ task }) => ({
-      key: digitsOf(task.visit.trial).join(' '),
-      label: 'choose',
-      isWayOn: true,
-      priority: TASK_PRIORITY,
-    }),
-    press: choose,
-  },
+  { keys: ALL_DIGITS, footer: pickHint, press: choose },
   { keys: ['space', ...ARROWS, '.'], whyNot: ({ task }) => describeWayToChoose(task.visit.trial) },
 ]
 

@@ -8,6 +8,8 @@ import type { Line } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import type { Words } from '../../../widgets/prose/forms.ts'
 import type { NumberedOptions } from '../../../widgets/prose/numbered-options.ts'
+import { chooseHint } from '../../../widgets/screen/common-keys.ts'
+import type { ScreenContext } from '../../../widgets/screen/context.ts'
 import type { KeyTable } from '../../../widgets/screen/key-table.ts'
 import type { KeyHint } from '../../../widgets/screen/keys.tsx'
 import type { Layout } from '../../../widgets/screen/layout.ts'
@@ -129,7 +131,7 @@ export interface TaskKind<Task extends ResolvedTask> {
   headingOfControls?(state: PageState<Task>, theme: Theme): Words
   /** Takes the place of the verdict. */
   feedback?(state: PageState<Task>): string | null
-  /** What to press next, before the word "space". An empty text means that there is no prompt. */
+  /** What to do next. An empty text means that there is no prompt. */
   prompt?(state: PageState<Task>, hasTurnedSwitch: boolean): string | null
   /** The few words after the time. `usual` is what every page would say. */
   status?(state: PageState<Task>, usual: RunStatus): string | null
@@ -166,6 +168,10 @@ export const tryAgainOnEnter = <Task extends ResolvedTask>(
 
 /** It names no key, because the moves are listed under the picture. */
 export const MAKE_A_MOVE: KeyHint = { key: '', label: 'make a move', isWayOn: true }
+
+/** For a task's digits. While the list has a cursor, the footer begins with enter instead. */
+export const pickHint = (_: unknown, { optionCursor }: ScreenContext): KeyHint | false =>
+  optionCursor === undefined && chooseHint()
 
 /** It outlasts undo in a full footer, but not the tip. */
 export const skipHintOf = (what: Skippable): Omit<KeyHint, 'key'> => ({

@@ -20,7 +20,7 @@ const reasonsOf = ({ feedback, input }) =>
 const textsOf = trial => {
   const { lesson, model } = trial
   const { quiz, phase } = lesson.task
-  const verdict = phase === 'explained' ? null : pageMessageOf(lesson, model.theme)
+  const verdict = phase === 'explained' ? null : pageMessageOf(lesson, model.theme).flat()
   return [
     ...saidBy(trial),
     ...(quiz ? (quiz.feedback ? reasonsOf(quiz) : codeOf(quiz)) : []),
