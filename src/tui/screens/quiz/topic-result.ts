@@ -7,6 +7,7 @@ import {
 } from '../../../course/quiz/scores.ts'
 import { isStory } from '../../../course/route/route.ts'
 import { lookup } from '../../../engine/kernel/lookup.ts'
+import { memoizeLast } from '../../../engine/kernel/memoize-last.ts'
 import { line } from '../../terminal/line.ts'
 import { asManyAsFit, spaced, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
@@ -15,9 +16,11 @@ import { missedQuestions } from './missed-questions.ts'
 import { scoreOf } from './score.ts'
 import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './topic-quiz.ts'
 
+const lastFlawlessLessons = memoizeLast(flawlessUnstartedLessons)
+
 const flawlessLessonsOf = (answers: readonly ScorableAnswer[], { course, progress }: ScreenContext) => {
   const scores = lessonScores(course, answers)
-  const candidates = flawlessUnstartedLessons(course, progress).filter(({ id }) => scores.some(one => one.id === id))
+  const candidates = lastFlawlessLessons(course, progress).filter(({ id }) => scores.some(one => one.id === id))
   const isSafeToSkip = ({ id }: LessonOrTrackScore): boolean =>
     candidates.some(lesson => lesson.id === id && lesson.isSafeToSkip)
   // A fallacy's title also stands for its companion lesson.
