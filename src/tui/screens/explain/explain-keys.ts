@@ -1,5 +1,5 @@
 import { DIGITS } from '../../widgets/key-names.ts'
-import { ENTER, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
+import { chooseHint, ENTER, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
 import { byMode, type KeyTable } from '../../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { atNextFollowUp, type ExplainState, explaining, isTicking } from './explain-state.ts'
@@ -38,11 +38,7 @@ const COMPARING_KEYS: Table = [
     keys: DIGITS,
     label: 'tick a point that you made',
     when: (state, _, digit) => isTicking(state) && Number(digit) <= state.cards[0].points.length,
-    footer: ({ cards: [{ points }] }) => ({
-      key: points.length > 1 ? `1-${points.length}` : '1',
-      label: 'tick',
-      isWayOn: true,
-    }),
+    footer: chooseHint('tick by number'),
     press: (state, _, digit) => ({ state: tick(state, Number(digit)) }),
   },
   { ...ENTER, footer: labelOfEnter, press: goOn },
