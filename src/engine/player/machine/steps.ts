@@ -17,14 +17,17 @@ export const labelIn = (trial: Trial, choice: string): string =>
 const stepsIn = ({ results }: Trial, caseIndex: number): readonly MachineStep[] =>
   results[caseIndex]!.session.operator?.steps ?? []
 
+const isUnasked = ({ kind }: ToldStep): boolean => kind === 'repeated' || kind === 'forced'
+
 const withoutTimes = ({ atUs: _, times: __, ...step }: ToldStep): string => JSON.stringify(step)
 
-/** Equal steps in a row, such as waits, become one. */
+/** Equal steps in a row, such as waits, become one. So do those that take turns while the learner is not asked. */
 const folded = (steps: readonly ToldStep[]): readonly ToldStep[] =>
   steps.reduce<readonly ToldStep[]>((told, step) => {
-    const last = told.at(-1)
-    const isAgain = last !== undefined && withoutTimes(last) === withoutTimes(step)
-    return isAgain ? told.with(-1, { ...last, times: last.times + 1 }) : told.concat(step)
+    const earlier = told.findLastIndex(one => withoutTimes(one) === withoutTimes(step))
+    const between = told.slice(earlier + 1)
+    const isAgain = earlier >= 0 && (between.length === 0 || [step, ...between].every(isUnasked))
+    return isAgain ? told.with(earlier, { ...told[earlier]!, times: told[earlier]!.times + 1 }) : told.concat(step)
   }, [])
 
 export const toldStepsOf = (
@@ -56,8 +59,8 @@ export const choicesFrom = (trial: Trial, from: number): readonly ToldStep[] =>
 
 export interface Twin {
   readonly caseIndex: number
-  /** Whether all decisions were the same, and not only some. */
-  readonly isSame: boolean
+  /** Which decisions it shares: `all` of both cases, all the other case's `own`, or only `some`. */
+  readonly shares: 'all' | 'own' | 'some'
   /** The last decision that the two cases share. */
   readonly situation: Situation
   readonly label: string
@@ -82,5 +85,6 @@ export const twinOf = (trial: Trial, caseIndex: number, count: number): Twin | n
   if (best === undefined) return null
   const rule = best.shared.at(-1)!
   const situation = openSituationOf(decisionsOf(trial)[rule]!)!
-  return { caseIndex: best.other, isSame: best.isSame, situation, label: labelIn(trial, trial.routine[rule]!.choice) }
+  const shares = best.isSame ? 'all' : best.shared.length === own.length ? 'own' : 'some'
+  return { caseIndex: best.other, shares, situation, label: labelIn(trial, trial.routine[rule]!.choice) }
 }

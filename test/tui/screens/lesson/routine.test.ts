@@ -69,6 +69,11 @@ describe('a machine that the learner operates', () => {
     expect(story.map(({ text }) => text).join('; ')).toMatch(/^(?!.*not chosen).*You ack/)
   })
 
+  it('lists each step once where two choices take turns', () => {
+    const trial = played(new Trial(bundledCourse, WIDE).openPage('base/soft-state', 'be-north'), '2 1')
+    expect(screenOf(trial).match(/↻ .* \(\d+ times\)/g)).toHaveLength(2)
+  })
+
   it('folds repeated waits into one step', () => {
     const lab = WORKER_LAB.replace('ack: ack the message }', 'ack: ack the message, wait 100: wait }')
     expect(screenOf(played(openWorker('one-email', undefined, lab), '4'))).toMatch(/↻ wait \(\d+ times\), as before/)

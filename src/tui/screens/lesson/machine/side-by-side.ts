@@ -30,7 +30,7 @@ import { pageStageOf } from '../page-run.ts'
 import { type PageStage, picturesOf } from '../page-stage.ts'
 import { showsSolvedText } from '../page-state.ts'
 import { routineOfPage } from '../tasks/kinds.ts'
-import { hornLine, routineChecklistLine, sameViewLine } from '../tasks/routine-lines.ts'
+import { hornLine, routineChecklistLine, sameViewWords } from '../tasks/routine-lines.ts'
 import { settledVerdictOf, shownCaseOf } from '../tasks/routine-state.ts'
 import {
   caseHeading,
@@ -94,8 +94,8 @@ const picturesSideBySide = (pair: readonly TriedCase[], stage: PageStage, layout
 
 const sharedViewOf = (visit: JudgedVisit, theme: Theme): Words => {
   const { twin, outcome } = visit
-  if (twin === null || outcome === 'dilemma-found') return null
-  const sentence = wrapped(sameViewLine(twin, 'both', theme))
+  if (twin === null || twin.shares === 'some' || outcome === 'dilemma-found') return null
+  const sentence = sameViewWords(twin, 'both', theme)
   const saw = wrapped(knowledgeLine(twin.situation, theme), line('  You saw  ', 'dim'))
   return oneOf(stacked(sentence, saw, wrapped(line(twin.label, 'strong'), line('  You did  ', 'dim'))), sentence)
 }

@@ -4,7 +4,7 @@ import type { Situation } from '../../../../engine/lab/run/situation.ts'
 import type { Trial } from '../../../../engine/lab/tasks/trial.ts'
 import type { ToldStep } from '../../../../engine/player/machine/steps.ts'
 import { drawPanelHeading } from '../../../stage/story-rows.ts'
-import { type Line, line, lineWidth } from '../../../terminal/line.ts'
+import { type Line, line, lineWidth, truncateLine } from '../../../terminal/line.ts'
 import { sanitizeLine } from '../../../terminal/sanitize.ts'
 import type { Style, Theme } from '../../../terminal/theme.ts'
 import { stringWidth } from '../../../terminal/width.ts'
@@ -34,26 +34,38 @@ const noteOn = (step: ToldStep, caseIndex: number): string | null => {
   return step.fromCase === caseIndex ? 'as before' : `as in case\u00a0${step.fromCase + 1}`
 }
 
-const partsOfStep = (step: ToldStep, caseIndex: number, { glyph }: Theme): readonly [mark: Line, text: Line] => {
+const rowOfStep = (step: ToldStep, note: string | null, { glyph }: Theme): Line => {
   const [mark, tone] = LOOKS[step.kind]
-  const note = noteOn(step, caseIndex)
-  return [line(`${glyph[mark]}\u00a0`, tone), [...line(labelOfStep(step)), ...(note ? line(`, ${note}`, tone) : [])]]
+  return [...line(`${glyph[mark]} `, tone), ...line(labelOfStep(step)), ...(note ? line(`, ${note}`, tone) : [])]
 }
 
-/** One step a row if there is room. Otherwise they run on, and the earliest give way. */
+/** Explains the marks, where the rows have no room for their notes. */
+const legendOf = (steps: readonly ToldStep[], { glyph }: Theme): string => {
+  const has = (wanted: ToldStep['kind']): boolean => steps.some(({ kind }) => kind === wanted)
+  if (has('repeated')) return `${glyph.again} as you chose before`
+  return has('forced') ? `${glyph.dot} no other choice` : ''
+}
+
+/** One step a row. If those are too many, the earliest give way. */
 export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words => {
   if (steps.length === 0) return null
   const spoken = steps.map(step => [labelOfStep(step), noteOn(step, caseIndex) ?? []].flat().join(', '))
-  return aloud(`Your steps: ${spoken.join('; ')}.`, ({ theme }) => {
-    const parts = steps.map(step => partsOfStep(step, caseIndex, theme))
-    const rows = parts.map(([mark, text]) => wrapped(text, [...line('  '), ...mark]))
-    const runningOn = parts.map((_, first) =>
-      wrapped(
-        parts.slice(first).flatMap(([mark, text], index) => [...line(index ? ' ' : ''), ...mark, ...text]),
-        line(first === 0 ? 'you ' : `${theme.glyph.ellipsis} `, 'dim'),
-      ),
-    )
-    return oneOf(stacked(heading('your steps'), ...rows), ...runningOn)
+  return aloud(`Your steps: ${spoken.join('; ')}.`, ({ columns, theme }) => {
+    const noted = steps.map(step => rowOfStep(step, noteOn(step, caseIndex), theme))
+    const hasNotes = noted.every(row => lineWidth(row) + 2 <= columns)
+    const rows = hasNotes ? noted : steps.map(step => rowOfStep(step, null, theme))
+    const listFrom = (first: number): Words => {
+      const title = first === 0 ? 'your steps' : 'your last steps'
+      const legend = hasNotes ? '' : legendOf(steps.slice(first), theme)
+      return stacked(
+        [drawPanelHeading(title, legend, columns, theme)],
+        ...rows.slice(first).map(row => wrapped(row.slice(1), [...line('  '), row[0]!])),
+      )
+    }
+    const all = [...line('you', 'dim'), ...rows.flatMap(row => [...line(' '), ...row])]
+    const last = truncateLine([...line(`${theme.glyph.ellipsis} `, 'dim'), ...rows.at(-1)!], columns, theme)
+    const shorter = lineWidth(all) <= columns ? [[all]] : [...rows.slice(1).map((_, at) => listFrom(at + 1)), [last]]
+    return oneOf(listFrom(0), ...shorter)
   })
 }
 

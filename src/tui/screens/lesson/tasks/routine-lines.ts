@@ -52,13 +52,11 @@ export const describePassedCases = ({ trial: { results, goal }, passedOver }: Ch
     .map(index => `Case ${index + 1} has ${results[index]!.kind}: ${goal.machine.cases[index]!.description}.`)
     .join(' ') || null
 
-/** `where` names the other case, or says "both". */
-export const sameViewLine = ({ isSame }: Twin, where: string, { glyph }: Theme): Line => {
+/** `where` names the other case, or says "both". Nothing if a decision of this case alone may have done the harm. */
+export const sameViewWords = ({ shares }: Twin, where: string, { glyph }: Theme): Words => {
   const view = `saw the same ${where === 'both' ? '' : 'as '}in ${where}`
-  return line(
-    `${glyph.again} ${isSame ? `You ${view}, so you did the same.` : `Where you ${view}, you did the same.`}`,
-    'accent',
-  )
+  const sentence = shares === 'all' ? `You ${view}, so you did the same.` : `Where you ${view}, you did the same.`
+  return shares !== 'some' && wrapped(line(`${glyph.again} ${sentence}`, 'accent'))
 }
 
 /** One side of a dilemma, by the choices that set it apart from the others. */
@@ -136,7 +134,7 @@ export const verdictPaneOf = (state: RoutineState, layout: Layout, theme: Theme)
   }
   const story = stacked(
     !hasOneCase(trial) && wrapped(caseHeading(visit)),
-    twin && wrapped(sameViewLine(twin, `case\u00a0${twin.caseIndex + 1}`, theme)),
+    twin && sameViewWords(twin, `case\u00a0${twin.caseIndex + 1}`, theme),
   )
   return layout.isLow ? oneOf(stacked(checklist, story), checklist) : spaced(title, checklist, story)
 }
