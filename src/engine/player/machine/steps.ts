@@ -61,9 +61,8 @@ export interface Twin {
   readonly caseIndex: number
   /** Which decisions it shares: `all` of both cases, all the other case's `own`, or only `some`. */
   readonly shares: 'all' | 'own' | 'some'
-  /** The last decision that the two cases share. */
-  readonly situation: Situation
-  readonly label: string
+  /** The decision that the two cases share. Null if there are several, because the wrong one might get the blame. */
+  readonly decision: { readonly situation: Situation; readonly label: string } | null
 }
 
 const rulesIn = (trial: Trial, caseIndex: number): readonly number[] => [
@@ -83,8 +82,12 @@ export const twinOf = (trial: Trial, caseIndex: number, count: number): Twin | n
     })
     .toSorted((a, b) => Number(b.isSame) - Number(a.isSame) || b.shared.length - a.shared.length)
   if (best === undefined) return null
-  const rule = best.shared.at(-1)!
-  const situation = openSituationOf(decisionsOf(trial)[rule]!)!
-  const shares = best.isSame ? 'all' : best.shared.length === own.length ? 'own' : 'some'
-  return { caseIndex: best.other, shares, situation, label: labelIn(trial, trial.routine[rule]!.choice) }
+  const { other, shared, isSame } = best
+  const rule = shared[0]!
+  const decision = {
+    situation: openSituationOf(decisionsOf(trial)[rule]!)!,
+    label: labelIn(trial, trial.routine[rule]!.choice),
+  }
+  const shares = isSame ? 'all' : shared.length === own.length ? 'own' : 'some'
+  return { caseIndex: other, shares, decision: shared.length === 1 ? decision : null }
 }

@@ -96,8 +96,12 @@ const sharedViewOf = (visit: JudgedVisit, theme: Theme): Words => {
   const { twin, outcome } = visit
   if (twin === null || twin.shares === 'some' || outcome === 'dilemma-found') return null
   const sentence = sameViewWords(twin, 'both', theme)
-  const saw = wrapped(knowledgeLine(twin.situation, theme), line('  You saw  ', 'dim'))
-  return oneOf(stacked(sentence, saw, wrapped(line(twin.label, 'strong'), line('  You did  ', 'dim'))), sentence)
+  if (twin.decision === null) return sentence
+  const saw = wrapped(knowledgeLine(twin.decision.situation, theme), line('  You saw  ', 'dim'))
+  return oneOf(
+    stacked(sentence, saw, wrapped(line(twin.decision.label, 'strong'), line('  You did  ', 'dim'))),
+    sentence,
+  )
 }
 
 const headingsOf = (visit: JudgedVisit, pair: readonly TriedCase[]): readonly Words[] =>
@@ -138,7 +142,7 @@ const drawSideBySide = (state: LessonState, size: Viewport, theme: Theme): reado
   const words = paragraphs(
     stacked(
       wrapped([
-        ...line(`${title}   `, 'title'),
+        ...line(`${title}\u00a0\u00a0\u00a0 `, 'title'),
         ...(outcome === 'lost' ? routineChecklistLine({ ...state, task }, theme) : []),
       ]),
       outcome !== 'dilemma-found' && casesSeen > 2 && stripOfCases({ trial, shown, over: casesSeen, named: casesSeen }),
