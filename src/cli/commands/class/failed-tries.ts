@@ -26,14 +26,23 @@ interface Told extends Pick<WrongChoice, 'say' | 'why'> {
   readonly cause: string
 }
 
+/** For example, `"send" 3 times, then "wait"`. */
+const inOrder = (steps: readonly string[]): string => {
+  const starts = steps.flatMap((step, at) => (step === steps[at - 1] ? [] : at))
+  return starts
+    .map((start, at) => {
+      const count = (starts[at + 1] ?? steps.length) - start
+      return `${steps[start]}${count === 1 ? '' : count === 2 ? ' twice' : ` ${count} times`}`
+    })
+    .join(', then ')
+}
+
 /** The routine is played again, so the reason is that of today's lab. Null if it would not lose there. */
 const tellRoutine = (lab: Lab, goal: MachineGoal, { choices }: FailedTry): Told | null => {
   const trial = trialsAfterChoices(startTrial(lab, goal), choices)[0]!
   if (resultOf(trial).kind !== 'failed') return null
   const { text, reasons } = verdictOnCase(trial, trial.caseIndex)
-  const say = labelsOfRoutine(trial)
-    .map(label => `"${label}"`)
-    .join(', then ')
+  const say = inOrder(labelsOfRoutine(trial).map(label => `"${label}"`))
   return { say, why: text, cause: reasons?.[0]?.template ?? text }
 }
 
@@ -66,7 +75,8 @@ const tellMoves = (lab: Lab, goal: Goal, { choices, settings = {} }: FailedTry):
   const listed = goal.wrongAttempts.filter(wrong =>
     switches.every(({ name, initial }) => (wrong.settings[name] ?? initial) === settings[name]),
   )
-  const say = [...(values.length > 0 ? [`set ${values.join(', ')}`] : []), ...moves].join(', then ')
+  const steps = inOrder([...(values.length > 0 ? [`set ${values.join(', ')}`] : []), ...moves])
+  const say = moves.length > 1 ? `${steps} (the waits between them are not recorded)` : steps
   return { say, why: moves.length === 0 && listed.length === 1 ? listed[0]!.because : null, cause: say }
 }
 
