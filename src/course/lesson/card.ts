@@ -1,3 +1,8 @@
+export interface CardRef {
+  readonly lesson: string
+  readonly id: string
+}
+
 /** A question that the learner answers in their own words, and then compares with the points of a good answer. */
 export interface Card {
   /** Unique within its lesson. Routes refer to it. */

@@ -13,6 +13,7 @@ import type { LabSweepResults } from '../../engine/lab/sweep/lab-runs.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { ExistingSolutionPromptState } from '../screens/existing-solution/existing-solution.ts'
+import type { ExplainState } from '../screens/explain/explain-state.ts'
 import type { LoadedQuestion } from '../screens/quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../screens/review/track-recap.ts'
 import type { FindingSearchProgress } from '../screens/sandbox/finding-search.ts'
@@ -54,6 +55,7 @@ export type AppMessage =
   | { readonly type: 'brief-opened'; readonly brief: Brief }
   /** The first frame is drawn, so there is time to count ideas and to see whether a review is due. */
   | { readonly type: 'counts-wanted' }
+  | { readonly type: 'cards-loaded'; readonly state: ExplainState }
   | { readonly type: 'track-recap-ready'; readonly state: TrackRecapState }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionPromptState }

@@ -7,6 +7,7 @@ import type { AppLoop } from './app-ports.ts'
 export const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-exercise' ||
   effect.type === 'switch-exercise-language' ||
+  effect.type === 'open-cards' ||
   effect.type === 'open-lab' ||
   effect.type === 'open-brief' ||
   effect.type === 'open-example-design' ||

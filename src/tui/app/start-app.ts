@@ -35,6 +35,7 @@ import type { AppPorts } from './app-ports.ts'
 import { openDefaultStartScreen } from './default-startup.ts'
 import type { ExerciseEffectContext } from './effects/exercise-effects.ts'
 import type { ExerciseLaunchOptions } from './effects/exercise-launch-options.ts'
+import { loadCards } from './effects/load-cards.ts'
 import { loadMistakes, loadQuestionInSlices, loadTrackRecap } from './effects/load-question.ts'
 import { createDiskPersistence, createInMemoryPersistence } from './effects/persistence.ts'
 import { withCountsPending } from './home-cursor.ts'
@@ -354,6 +355,8 @@ const createCourseHandlers = (
         return { type: 'counts-wanted' }
       case 'load-mistakes':
         return { type: 'mistakes-loaded', mistakes: await computeBetweenKeys(loadMistakes(course, effect.misses)) }
+      case 'open-cards':
+        return loadCards(course, effect.refs)
       case 'load-track-recap':
         return loadTrackRecap(course, effect)
       case 'load':

@@ -156,6 +156,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       return onProgressSaved(model, message)
     case 'counts-wanted':
       return [withCountsShown(model), []]
+    case 'cards-loaded':
+      return [pushScreen(model, { kind: 'explain', state: message.state }), []]
     case 'track-recap-ready':
       return [onTrackRecapReady(model, message), []]
     case 'lesson-loaded':

@@ -19,6 +19,7 @@ import {
   isScreenPlaying,
   pendingSearchOf,
 } from '../../../src/tui/app/current-screen.ts'
+import { loadCards } from '../../../src/tui/app/effects/load-cards.ts'
 import { loadMistakes, loadQuestion, loadTrackRecap } from '../../../src/tui/app/effects/load-question.ts'
 import { type AppModel, type AppScreen, createAppModel, currentScreen } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/open-route.ts'
@@ -258,6 +259,9 @@ export class Trial {
         return
       case 'load-mistakes':
         this.send({ type: 'mistakes-loaded', mistakes: runToCompletion(loadMistakes(this.course, effect.misses)) })
+        return
+      case 'open-cards':
+        this.send(loadCards(this.course, effect.refs))
         return
       case 'load-track-recap':
         this.send(loadTrackRecap(this.course, effect))

@@ -1,13 +1,18 @@
 import { DIGITS } from '../../widgets/key-names.ts'
-import { chooseHint, ENTER, idle, LEAVE, leave } from '../../widgets/screen/common-keys.ts'
+import { chooseHint, ENTER, idle, LEAVE, leave, SKIP } from '../../widgets/screen/common-keys.ts'
 import { byMode, type KeyTable } from '../../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
-import { atNextFollowUp, type ExplainState, explaining, isTicking } from './explain-state.ts'
+import { atNextFollowUp, canSkip, type ExplainState, explaining, isTicking } from './explain-state.ts'
 
 type Table = KeyTable<ExplainState>
 
 /** It is no letter, because the learner may still be typing. */
 const FOLLOW_UP_KEY = '>'
+
+const goOn = (state: ExplainState): ScreenTransition<ExplainState> => {
+  const next = explaining(state.cards.slice(1), state.stop)
+  return next ? { state: next } : leave(state)
+}
 
 const ANSWERING_KEYS: Table = [
   {
@@ -15,6 +20,7 @@ const ANSWERING_KEYS: Table = [
     footer: ({ followUp }) => (followUp === null ? 'show the points' : 'show an answer'),
     press: state => ({ state: { ...state, phase: 'comparing' } }),
   },
+  { ...SKIP, label: 'skip this card', when: canSkip, footer: { label: 'another card', isLast: true }, press: goOn },
 ]
 
 const tick = (state: ExplainState, digit: number): ExplainState => ({
@@ -26,11 +32,6 @@ const labelOfEnter = (state: ExplainState): string => {
   const [{ points }, next] = state.cards
   const score = isTicking(state) ? `: ${state.ticked.length} of ${points.length}` : ''
   return `${next ? 'next card' : 'done'}${score}`
-}
-
-const goOn = (state: ExplainState): ScreenTransition<ExplainState> => {
-  const next = explaining(state.cards.slice(1), state.stop)
-  return next ? { state: next } : leave(state)
 }
 
 const COMPARING_KEYS: Table = [

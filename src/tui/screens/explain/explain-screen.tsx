@@ -1,4 +1,5 @@
 import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
+import { SKIP } from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
 import { bindKeys } from '../../widgets/screen/key-table.ts'
@@ -6,7 +7,7 @@ import { bodySizeOf } from '../../widgets/screen/layout.ts'
 import { type PagedView, pagedViewOf } from '../../widgets/screen/pager.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { EXPLAIN_KEYS } from './explain-keys.ts'
-import { type ExplainState, isTicking } from './explain-state.ts'
+import { canSkip, type ExplainState, isTicking } from './explain-state.ts'
 import { explainWordsOf } from './explain-words.ts'
 
 /** In characters: about as much as somebody says in a minute. */
@@ -25,7 +26,13 @@ export const explainDefinition: Define<ExplainState> = (state, context) => ({
   keys: () => bindKeys(EXPLAIN_KEYS, state, context),
   field: () =>
     state.phase === 'answering'
-      ? { text: state.typed, isNumeric: false, maxLength: MAX_ANSWER_LENGTH, withText: typed => ({ ...state, typed }) }
+      ? {
+          text: state.typed,
+          isNumeric: false,
+          maxLength: MAX_ANSWER_LENGTH,
+          isCommand: key => canSkip(state) && SKIP.keys.some(one => one === key),
+          withText: typed => ({ ...state, typed }),
+        }
       : null,
   ticking: null,
   paging: { text: () => viewOf(state, context).text },

@@ -29,3 +29,6 @@ export const atNextFollowUp = (state: ExplainState): ExplainState | null => {
   const followUp = (state.followUp ?? -1) + 1
   return followUp < state.cards[0].followUps.length ? { ...state, followUp, phase: 'answering', typed: '' } : null
 }
+
+/** Once the learner is typing, every character is text. */
+export const canSkip = ({ cards, typed }: ExplainState): boolean => cards.length > 1 && typed === ''

@@ -19,6 +19,7 @@ import { effectsToLoadQuestion, initialTopicQuizState, type TopicQuizState } fro
 import { NEXT_KEY } from '../round/round-keys.ts'
 import { extraRound, type Rehearsal, type RoundState } from '../round/round-state.ts'
 import { drawWholeMistake } from './mistake-lines.ts'
+import { litCardsOf } from './progress-cards.ts'
 import {
   ideasOfSubject,
   litIdeaOf,
@@ -232,6 +233,18 @@ const OVERVIEW_KEYS: Table = [
     press: (state, context) => ({
       state,
       opens: { kind: 'round', state: extraRound(context, rehearsalOf(state, context)) },
+    }),
+  },
+  {
+    keys: ['x'],
+    label: 'explain it in your own words',
+    when: (state, context) => litCardsOf(state, context).length > 0,
+    whyNot: (state, context) =>
+      !litCardsOf(state, context).some(({ isMet }) => isMet) && 'Take a lesson on this first.',
+    footer: { label: 'explain it', priority: 1 },
+    press: (state, context) => ({
+      state,
+      effects: [{ type: 'open-cards', refs: litCardsOf(state, context).filter(({ isMet }) => isMet) }],
     }),
   },
   DO_NEXT,

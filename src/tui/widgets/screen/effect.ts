@@ -1,6 +1,7 @@
 import type { ExplainingPage, GalleryDemo, LessonSummary, Track } from '../../../course/catalogue/course.ts'
 import type { NewProgressEvent } from '../../../course/events/progress-event.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
+import type { CardRef } from '../../../course/lesson/card.ts'
 import type { ShowEntry } from '../../../course/lesson/page.ts'
 import type { QuestionRef } from '../../../course/quiz/quiz-topic.ts'
 import type { Miss } from '../../../course/review/misses.ts'
@@ -46,6 +47,7 @@ export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-speed'; readonly speed: number }
   | OpenLessonEffect
+  | { readonly type: 'open-cards'; readonly refs: readonly CardRef[] }
   | { readonly type: 'open-lab'; readonly name: string }
   | { readonly type: 'open-brief'; readonly id: string }
   | { readonly type: 'open-example-design'; readonly example: ExampleDesign }

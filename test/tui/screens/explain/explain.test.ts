@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { EVENT_VERSIONS } from '../../../../src/course/migrations/releases.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
 import { findRoute, pagesOfRoute } from '../../../../src/course/route/route.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
@@ -76,6 +77,39 @@ describe('a card', () => {
     const trial = openToy('## To remember\n\nIt.\n')
     expect(screenOf(trial)).not.toContain('explain it')
     expect(trial.press('x').screen.kind).toBe('lesson')
+  })
+})
+
+describe('Progress', () => {
+  const finished = lesson => ({
+    ...EVENT_VERSIONS,
+    id: lesson,
+    at: '2027-01-01T10:00:00.000Z',
+    kind: 'lesson-finished',
+    lesson,
+  })
+  const opened = (...lessons) => {
+    const place = { ...finished(lessons[0]), id: 'place', kind: 'position', page: 'to-remember' }
+    return new Trial(bundledCourse).withJournal([place, ...lessons.map(finished)]).choose('progress')
+  }
+
+  it("opens a subject's cards on what the learner has met, and comes back with nothing saved", () => {
+    const trial = opened('fallacies/latency', 'fallacies/homogeneous')
+    expect(trial.rows.at(-1)).toContain('x explain it')
+    expect(trial.press('x').screen.state.cards.map(({ id }) => id)).toEqual([
+      'latency',
+      'homogeneous',
+      'eight-fallacies',
+    ])
+    expect(screenOf(trial.press('] ] enter'))).toContain('8 [ ] The network is homogeneous.')
+    expect(trial.press('1 8 enter').screen.kind).toBe('progress')
+    expect(trial.events).toEqual([])
+  })
+
+  it("opens one idea's card, once that idea is met", () => {
+    const trial = opened('cap/availability').press('enter x')
+    expect(flat(trial)).toContain('Take a lesson on this first.')
+    expect(trial.press('down x').screen.state.cards).toEqual(bundledCourse.lesson('cap/availability').cards)
   })
 })
 
