@@ -4,7 +4,7 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { ideasIn } from '../ideas/design-review.ts'
 
-export const TRIO_RULE = 'In a trio, the third predicts each result aloud, and you change seats after each lesson.'
+export const TRIO_RULE = 'In a trio, the third predicts each result, and all change seats after each lesson.'
 
 export const CLOSING_QUESTION = 'What surprised you? What will you check in your own system?'
 

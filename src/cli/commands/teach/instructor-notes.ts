@@ -66,9 +66,8 @@ const contingencyAdvice = ({
   meaning,
 }: ReturnType<typeof sampleInputForGoToScreen>): Record<string, string> => ({
   'Catch up': `Press @, type a number such as ${destination} (${meaning}) and press enter. That works for you and for latecomers. Anybody who has quit runs the same command again, and is back where they left.`,
-  Faults:
-    'Where the goal does not ask for them, k, p and d open an experiment, which says so and is not judged. There, ! replays it with its faults. Esc brings the page back.',
-  'What if': '& replays a page with one thing changed. To leave, press esc until the page is back, as you left it.',
+  Detours:
+    '& opens a what-if. Where a goal has no use for k, p and d, they open an experiment, in which ! replays the faults. To leave either, press esc until the page is back.',
   'Q&A': '> has more about a page, and / searches the course. For real products, run this in a second terminal:',
 })
 
@@ -159,7 +158,7 @@ const notesOnPages = (
 
 const HOW_TO_QUIZ = `Each pair agrees on its answers. With ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes left, ask for a show of hands on who missed each. Open the hardest with @, and answer it on the projector: only then do its explanation and any replay appear.`
 
-const howToShow = (slide: string): string => `On the projector, press @, type ${slide} and press enter.`
+const howToShow = (slide: string): string => `On the projector, press @ and enter ${slide}.`
 
 const notesOnDiscussion = ({
   plan,
@@ -180,10 +179,9 @@ const notesOnDiscussion = ({
 ]
 
 const notesOnQuiz = (count: number, { quizQuestions }: WorkshopContext): readonly (readonly InstructorNote[])[] => {
-  const homework =
-    count < quizQuestions.length ? ` There is time for the first ${count} questions, and the others are homework.` : ''
+  const homework = count < quizQuestions.length ? ` Stop after question ${count}.` : ''
   return [
-    [['Do', `Everybody presses @, types q and presses enter.${homework} ${HOW_TO_QUIZ}`]],
+    [['Do', `Everybody presses @ and enters q.${homework} ${HOW_TO_QUIZ}`]],
     ...quizQuestions.map(instructorNotesForQuizQuestion),
   ]
 }
@@ -242,7 +240,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
     case 'quiz':
       return notesOnQuiz(activity.questionCount, workshop).map(notes => format(...notes))
     case 'break':
-      return [format(['Do', `${howToShow('b')} It reminds anybody who is leaving to export their progress.`])]
+      return [format(['Do', howToShow('b')])]
   }
 }
 
@@ -265,10 +263,7 @@ const notesOnFallacies = (workshop: WorkshopContext): readonly string[] =>
   workshop.fallacies.length === 0
     ? []
     : [
-        formatNote([
-          'Say',
-          'Programmers tend to assume these things, and each of them is false. The projector lists them:',
-        ]),
+        formatNote(['Say', 'Programmers tend to assume these things, and each of them is false:']),
         ...workshop.fallacies.map(({ fallacy, title }) => formatNote(['', `${fallacy}. "${title}"`])),
       ]
 
@@ -289,9 +284,7 @@ const notesOnClosing = (workshop: WorkshopContext): readonly string[] => {
     formatNote(['Do', howToShow('c')]),
     formatNote(['Ask', CLOSING_QUESTION]),
     ...points.map(point => formatNote(['Say', point])),
-    ...(homework === undefined
-      ? []
-      : [formatNote(['Say', `${describeHomework(workshop)} The handout has the command:`]), homework]),
+    ...(homework === undefined ? [] : [formatNote(['Say', describeHomework(workshop)]), homework]),
     ...(points.length === 0
       ? []
       : [

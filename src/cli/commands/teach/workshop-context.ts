@@ -133,5 +133,5 @@ export const homeworkCommand = (workshop: WorkshopContext): string | undefined =
 
 export const describeHomework = (workshop: WorkshopContext): string =>
   questionCountInRoom(workshop) > 0
-    ? 'At home, finish the quiz. Start the workshop again, press @, type q and press enter.'
-    : 'At home, take the quiz.'
+    ? 'At home, finish the quiz. Run this, press @ and enter q:'
+    : 'At home, take the quiz:'
