@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compileCourse } from '../../src/course/loading/compile.ts'
+import { openCompiledCourse } from '../../src/course/loading/compiled-course.ts'
+import { proveCourse } from './prove-course.ts'
 import type { Memoizer } from '../../src/engine/kernel/memoize.ts'
 
 export interface LessonCache {
@@ -9,6 +11,8 @@ export interface LessonCache {
   readonly folder: string
   /** Changes whenever the code that compiles the course does. */
   readonly compiler: string
+  /** Changes whenever the code that proves the verdicts does, which is far less code. */
+  readonly prover: string
 }
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
@@ -30,14 +34,14 @@ const readEntry = (folder: string, name: string): string | undefined => {
 export const compileLessons = (
   from: string,
   to: string,
-  { folder, compiler }: LessonCache,
+  { folder, compiler, prover }: LessonCache,
   onProgress: (message: string) => void,
   archiveFolder?: string,
 ): void => {
   mkdirSync(folder, { recursive: true })
   const unused = new Set(readdirSync(folder))
-  const memoize: Memoizer = (key, progressMessage, compute) => {
-    const name = hashOf(JSON.stringify([compiler, ...key]))
+  const memoizerOf = (code: string): Memoizer => (key, progressMessage, compute) => {
+    const name = hashOf(JSON.stringify([code, ...key]))
     unused.delete(name)
     let json = readEntry(folder, name)
     if (json === undefined) {
@@ -50,7 +54,8 @@ export const compileLessons = (
   }
   const fresh = `${to}-new`
   rmSync(fresh, { recursive: true, force: true })
-  compileCourse(from, fresh, memoize, archiveFolder)
+  compileCourse(from, fresh, memoizerOf(compiler), archiveFolder)
+  proveCourse(from, openCompiledCourse(fresh), memoizerOf(prover))
   rmSync(to, { recursive: true, force: true })
   renameSync(fresh, to)
   for (const name of unused) rmSync(join(folder, name), { recursive: true })

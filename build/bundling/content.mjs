@@ -12,6 +12,8 @@ import { reportError } from './report-error.mjs'
  */
 const V8_FLAGS = '--no-turbo-inlining --semi-space-growth-factor=16 --heap-growing-percent=400'
 
+const PROVER = ['src/engine', 'src/course/authoring/prove-lesson.ts', 'build/bundling/prove-course.ts']
+
 /**
  * Compiles `lessons/` into the folder, unless neither they nor the code that reads and runs them have changed. Where a
  * lesson is wrong it prints the sentence that says so, and the exit code becomes 2; false then.
@@ -24,7 +26,7 @@ export const compileContent = async folder => {
       // Not on stdout, where `npm pack` prints the name of the tarball for scripts to read.
       process.stderr.write('Compiling the lessons.\n')
       setFlagsFromString(V8_FLAGS)
-      const cache = { folder: join(BUILD_CACHE, 'lessons'), compiler: fingerprint(compiler) + process.version }
+      const cache = { folder: join(BUILD_CACHE, 'lessons'), compiler: fingerprint(compiler) + process.version, prover: fingerprint(...PROVER) }
       createRequire(import.meta.url)(resolve(compiler)).compileLessons(
         'lessons',
         folder,

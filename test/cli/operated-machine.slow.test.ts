@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { tinyLesson } from '../course/tiny-lesson.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { WORKER_LAB } from '../tui/screens/lesson/worker-lesson.ts'
@@ -79,6 +80,19 @@ describe('lesson check on an operated machine', () => {
     const lab = WORKER_LAB.replace('goals:', LEAKING_PANEL).replace('you: w1', 'fog: true\n    you: w1')
     const line = lab.split('\n').indexOf('    fog: true') + 1
     expect((await check(lab, settings)).text).toMatch(new RegExp(`lab\\.yaml:${line}:\\d+: .*${message}`))
+  })
+
+  it('only warns of a false verdict in a course that was written before the proof', async () => {
+    const why = 'why: The mail server knew the key.'
+    const { exit, text } = await check(WORKER_LAB.replace(why, 'why: { text: It crashed., truth: did crash }'))
+    expect(text).toMatch(new RegExp(`lab\\.yaml:${lineOf(why)}:\\d+: warning: "It crashed." is false`))
+    expect(exit).toBe(0)
+  })
+
+  it('fails on a false verdict in the bundled course', () => {
+    const folder = saveLesson(WORKER_LAB.replace('truth: did crash', 'truth: not did crash'))
+    const [part] = loadCoursePartsForLessonCheck(folder)
+    expect(part.check().errors.map(({ message }) => message)).toEqual([expect.stringContaining('is false in the case')])
   })
 
   it('refuses a page that starts a run of its own', async () => {

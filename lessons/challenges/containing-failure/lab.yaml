@@ -213,7 +213,7 @@ goals:
       - { say: the reviews recover after 4 s, do: h@4000, untilMs: 10000 }
     steps:
       - say: the jam ends for good
-        when: not ever (shop shows "waits for reviews"=4 and measure operations of buyers >= 8)
+        when: not ever (knob reviews=hung and shop shows "waits for reviews"=4 and measure operations of buyers >= 8)
       - say: once the reviews recover, all pages get them
         when: knob reviews=hung or shop shows "circuit reviews"=closed
         because:
@@ -222,9 +222,8 @@ goals:
           - text: The reviews were well again, but you still held back calls to them.
             truth: not knob reviews=hung and not shop shows "circuit reviews"=closed
     lost:
-      - when: shop shows "waits for reviews"=4 and measure operations of buyers >= 8
+      - when: knob reviews=hung and shop shows "waits for reviews"=4 and measure operations of buyers >= 8
         because: The reviews still hung, so your new calls tied up all four workers.
-        truth: knob reviews=hung
     tips:
       - How can you find out whether the reviews are back, without risking every worker?
       - Block the calls first, and later try a single one. Its result tells you what to do.

@@ -295,7 +295,7 @@ goals:
         when: carol.read ok key likes before 352
       - say: no block is missed
         when: carol.read invoked key login and not carol.read ok =allowed key login
-      - say: no hang or undue error
+      - say: no hang or needless error
         when: carol.read returned key login
         because:
           - when: ever (n3 shows status-n2=replied and n3 shows key=login)

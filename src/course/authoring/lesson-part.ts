@@ -100,7 +100,7 @@ const checkLessonInCourse = (subject: LessonInCourse, context: CourseCheckContex
   if (course) requireSubjectsOfChapter(files, course)
   const { lesson, errors } = checkLesson(files, context.labEvaluator, context)
   const isWarning = context.bundled !== undefined && isProofWaived(files.lab)
-  const unproved = verdictErrors(lesson.pages, resolveLabWithBuiltIns(lesson.lab)).map(
+  const unproved = verdictErrors(lesson.pages, resolveLabWithBuiltIns(lesson.lab), 'others too').map(
     ({ path, message }) =>
       new ContentError(
         parseAndMigrateLabYaml(files.lab).yaml.locate(path),

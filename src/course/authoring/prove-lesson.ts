@@ -1,7 +1,7 @@
 import type { Lab } from '../../engine/lab/definition/lab.ts'
 import type { LabError } from '../../engine/lab/definition/lab-error.ts'
 import { hasMachine, type MachineGoal } from '../../engine/lab/definition/tasks.ts'
-import { proveVerdicts } from '../../engine/player/proof/prove-verdicts.ts'
+import { proveVerdicts, type Timings } from '../../engine/player/proof/prove-verdicts.ts'
 import type { Page } from '../lesson/page.ts'
 import { namesInShowList } from '../lesson/show-list.ts'
 import { pageOfGoal } from '../lesson/tasks-in-use.ts'
@@ -13,8 +13,8 @@ const panelsOf = ({ machine: { picture, fog } }: MachineGoal, { showList }: Page
 }
 
 /** Plays every routine on each page where the learner operates a machine. */
-export const verdictErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
+export const verdictErrors = (pages: readonly Page[], lab: Lab, timings: Timings): readonly LabError[] =>
   lab.goals.filter(hasMachine).flatMap(goal => {
     const page = pageOfGoal(pages, goal.id)
-    return page ? proveVerdicts(lab, goal, panelsOf(goal, page)) : []
+    return page ? proveVerdicts(lab, goal, panelsOf(goal, page), timings) : []
   })

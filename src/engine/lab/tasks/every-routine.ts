@@ -15,7 +15,9 @@ import { advanceRunByOneEvent, letTimePassUntil } from '../runner/scheduler.ts'
 import { type CaseResult, choicesIn, isLost, standingOfCase } from './trial.ts'
 
 /** How many routines are played, the unfinished ones included. */
-export const MAX_ROUTINES = 5000
+const MAX_ROUTINES = 5000
+/** Bounds the time for a page whose runs are long. */
+const MAX_EVENTS = 1_000_000
 
 /** A case, as far as some routine gets in it. */
 export interface CaseRun {
@@ -122,18 +124,25 @@ export interface EveryRoutine {
   readonly routines: readonly PlayedRoutine[]
   /** Every run that they have come to, once. */
   readonly runs: readonly CaseRun[]
-  /** False if the page allows more than `MAX_ROUTINES`. The author's own attempts are then played as well. */
+  /** False if the search has reached its bound. The author's own attempts are then played as well. */
   readonly isComplete: boolean
 }
 
 export const playEveryRoutine = (lab: Lab, goal: MachineGoal): EveryRoutine => {
   const start = played(goal, [], startCases(lab, goal))
   const routines = [start]
-  let isComplete = true
+  const counted = new Set<CaseRun>()
+  let [isComplete, events] = [true, 0]
   for (const one of routines)
     for (const choice of one.situation?.choices ?? []) {
-      isComplete &&= routines.length < MAX_ROUTINES
-      if (isComplete) routines.push(afterChoice(goal, one, choice))
+      isComplete &&= routines.length < MAX_ROUTINES && events < MAX_EVENTS
+      if (!isComplete) break
+      const next = afterChoice(goal, one, choice)
+      routines.push(next)
+      for (const run of next.runs) {
+        if (!counted.has(run)) events += run.session.eventCount - one.runs[run.caseIndex]!.session.eventCount
+        counted.add(run)
+      }
     }
   if (!isComplete) {
     const attempts = [goal.solution, ...goal.wrongAttempts].flatMap(run => alongChoices(goal, start, choicesIn(run)))

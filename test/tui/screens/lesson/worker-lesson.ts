@@ -24,7 +24,7 @@ goals:
       - say: no crash
       - { say: a crash after one step, do: "crash(w1)@when(w1 shows steps=1) restart(w1)@1000" }
     steps:
-      - { say: it is not lost, when: measure applied of mail >= 1, because: The ack came before the email. }
+      - { say: it is not lost, when: measure applied of mail >= 1, because: { text: The ack came before the email., truth: did crash } }
       - { say: it is not repeated, when: not see duplicate-applied }
     lost: [{ when: see duplicate-applied, because: The message came back and looked new. }]
     why: The mail server knew the key.
@@ -46,9 +46,9 @@ goals:
       - { say: a crash after one step, do: "crash(w1)@when(w1 shows steps=1) restart(w1)@1000" }
       - { say: a crash after two steps, do: "crash(w1)@when(w1 shows steps=2) restart(w1)@1000" }
     steps:
-      - { say: it is not lost, when: measure applied of mail >= 1, because: Nobody sent the email. }
-      - { say: it is not repeated, when: not see duplicate-applied, because: The email went out twice. }
-    why: No routine avoids both.
+      - { say: it is not lost, when: measure applied of mail >= 1, because: { text: Nobody sent the email., truth: always } }
+      - { say: it is not repeated, when: not see duplicate-applied, because: { text: The email went out twice., truth: always } }
+    why: { text: No routine avoids both., truth: always }
     solution: choose(send) choose(ack) choose(ack) choose(send)
 `
 
