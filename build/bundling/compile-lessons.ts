@@ -3,8 +3,8 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync
 import { join } from 'node:path'
 import { compileCourse } from '../../src/course/loading/compile.ts'
 import { openCompiledCourse } from '../../src/course/loading/compiled-course.ts'
-import { proveCourse } from './prove-course.ts'
 import type { Memoizer } from '../../src/engine/kernel/memoize.ts'
+import { proveCourse } from './prove-course.ts'
 
 export interface LessonCache {
   /** Holds one file for each part of the course, such as a lesson or the glossary, and nothing else. */
@@ -40,18 +40,20 @@ export const compileLessons = (
 ): void => {
   mkdirSync(folder, { recursive: true })
   const unused = new Set(readdirSync(folder))
-  const memoizerOf = (code: string): Memoizer => (key, progressMessage, compute) => {
-    const name = hashOf(JSON.stringify([code, ...key]))
-    unused.delete(name)
-    let json = readEntry(folder, name)
-    if (json === undefined) {
-      onProgress(progressMessage)
-      json = JSON.stringify(compute())
-      writeFileSync(join(folder, name), `${hashOf(name + json)}\n${json}`)
+  const memoizerOf =
+    (code: string): Memoizer =>
+    (key, progressMessage, compute) => {
+      const name = hashOf(JSON.stringify([code, ...key]))
+      unused.delete(name)
+      let json = readEntry(folder, name)
+      if (json === undefined) {
+        onProgress(progressMessage)
+        json = JSON.stringify(compute())
+        writeFileSync(join(folder, name), `${hashOf(name + json)}\n${json}`)
+      }
+      // A new result goes through JSON too, so that it cannot differ from a cached one.
+      return JSON.parse(json)
     }
-    // A new result goes through JSON too, so that it cannot differ from a cached one.
-    return JSON.parse(json)
-  }
   const fresh = `${to}-new`
   rmSync(fresh, { recursive: true, force: true })
   compileCourse(from, fresh, memoizerOf(compiler), archiveFolder)

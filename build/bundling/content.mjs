@@ -26,7 +26,11 @@ export const compileContent = async folder => {
       // Not on stdout, where `npm pack` prints the name of the tarball for scripts to read.
       process.stderr.write('Compiling the lessons.\n')
       setFlagsFromString(V8_FLAGS)
-      const cache = { folder: join(BUILD_CACHE, 'lessons'), compiler: fingerprint(compiler) + process.version, prover: fingerprint(...PROVER) }
+      const cache = {
+        folder: join(BUILD_CACHE, 'lessons'),
+        compiler: fingerprint(compiler) + process.version,
+        prover: fingerprint(...PROVER),
+      }
       createRequire(import.meta.url)(resolve(compiler)).compileLessons(
         'lessons',
         folder,

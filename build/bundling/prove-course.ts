@@ -7,7 +7,7 @@ import type { Memoizer } from '../../src/engine/kernel/memoize.ts'
 import { resolveLabWithBuiltIns } from '../../src/engine/lab/tasks/lab-evaluator.ts'
 import { ContentError } from '../../src/files/content-error.ts'
 
-/** Throws ContentError at the first false verdict. Other timings would double the time, so they are left to the tests. */
+/** Throws ContentError at the first false verdict. Other timings are left to the tests, since they take as long again. */
 export const proveCourse = (folder: string, course: Course, memoize: Memoizer): void => {
   for (const { id } of lessonsAndChapters(course.index)) {
     const { lab, pages } = course.lesson(id)

@@ -30,7 +30,9 @@ const contentsOf = folder =>
 /** Returns the parts that were compiled. */
 const build = (compiler = 'first', prover = 'first') => {
   const parts = []
-  compileLessons(course, out, { folder: cache, compiler, prover }, message => parts.push(message.replace('Reading the ', '')))
+  compileLessons(course, out, { folder: cache, compiler, prover }, message =>
+    parts.push(message.replace('Reading the ', '')),
+  )
   return parts
 }
 

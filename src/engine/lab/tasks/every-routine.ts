@@ -128,8 +128,8 @@ export interface EveryRoutine {
   readonly isComplete: boolean
 }
 
-export const playEveryRoutine = (lab: Lab, goal: MachineGoal): EveryRoutine => {
-  const start = played(goal, [], startCases(lab, goal))
+export const playEveryRoutine = (goal: MachineGoal, starts: readonly CaseRun[]): EveryRoutine => {
+  const start = played(goal, [], starts)
   const routines = [start]
   const counted = new Set<CaseRun>()
   let [isComplete, events] = [true, 0]
@@ -161,4 +161,4 @@ const playedGoals = new WeakMap<MachineGoal, EveryRoutine>()
 
 /** Several checks of a goal ask for it in turn. */
 export const everyRoutineOf = (lab: Lab, goal: MachineGoal): EveryRoutine =>
-  playedGoals.getOrInsertComputed(goal, () => playEveryRoutine(lab, goal))
+  playedGoals.getOrInsertComputed(goal, () => playEveryRoutine(goal, startCases(lab, goal)))

@@ -11,7 +11,12 @@ import { timingErrors } from './timing-errors.ts'
 export type Timings = 'as written' | 'others too'
 
 /** What is wrong with a goal under some routine. `panels` are those that its page draws while the learner chooses. */
-export const proveVerdicts = (lab: Lab, goal: MachineGoal, panels: readonly string[], timings: Timings): readonly LabError[] => {
+export const proveVerdicts = (
+  lab: Lab,
+  goal: MachineGoal,
+  panels: readonly string[],
+  timings: Timings,
+): readonly LabError[] => {
   const played = everyRoutineOf(lab, goal)
   // `routineErrors` says that the learner has nothing to decide, and all else would follow from that.
   if (played.routines.length === 1) return []

@@ -7,13 +7,21 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import type { MachineGoal } from '../../lab/definition/tasks.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
-import { type CaseRun, type EveryRoutine, followRoutine, formatChoices, hasWon, playEveryRoutine, startCases } from '../../lab/tasks/every-routine.ts'
+import {
+  type CaseRun,
+  type EveryRoutine,
+  followRoutine,
+  formatChoices,
+  hasWon,
+  playEveryRoutine,
+  startCases,
+} from '../../lab/tasks/every-routine.ts'
 import { isLost } from '../../lab/tasks/trial.ts'
 
 interface Timing {
   readonly description: string
-  readonly lab: Lab
-  readonly goal: MachineGoal
+  /** Each case at its first decision. */
+  readonly starts: readonly CaseRun[]
 }
 
 const OTHER_SEEDS = [1, 2]
@@ -24,24 +32,32 @@ const MAX_DELAYED_SERVERS = 8
 /** A case that names its own seed is about that very luck, and keeps it. */
 const withSeed = (lab: Lab, goal: MachineGoal, seed: number): Timing => {
   const cases = goal.machine.cases.map(one => (one.run.seed === lab.seed ? { ...one, run: { ...one.run, seed } } : one))
-  return { description: `with the seed ${seed}`, lab, goal: { ...goal, machine: { ...goal.machine, cases } } }
+  return { description: `with the seed ${seed}`, starts: startCases(lab, { ...goal, machine: { ...goal.machine, cases } }) }
 }
 
-const withSlowSender = (lab: Lab, goal: MachineGoal, sender: string, minMs: number): Timing => {
-  const links = lab.nodes.map(({ id }) => `${sender}>${id}`).map(link => [link, { ...lab.links[link], minMs }])
-  return {
-    description: `if the messages of ${sender} take at least ${formatInUnit(minMs, 'ms')}`,
-    lab: { ...lab, links: { ...lab.links, ...Object.fromEntries(links) } },
-    goal,
-  }
+/**
+ * The delay begins with the first decision, so that the case opens as it was written. It changes the network itself,
+ * because conditions would take a `link` command for a fault.
+ */
+const withSlowSender = (run: CaseRun, sender: string, minMs: number): CaseRun => {
+  const { constants } = run.state
+  const { nodes, links = {} } = constants.spec
+  const slow = nodes.map(({ id }) => `${sender}>${id}`).map(link => [link, { ...links[link], minMs }])
+  const spec = { ...constants.spec, links: { ...links, ...Object.fromEntries(slow) } }
+  return { ...run, state: { ...run.state, constants: { ...constants, spec } }, sequels: new Map() }
 }
 
-const timingsOf = (lab: Lab, goal: MachineGoal, { runs }: EveryRoutine): readonly Timing[] => {
+const timingsOf = (lab: Lab, goal: MachineGoal, starts: readonly CaseRun[]): readonly Timing[] => {
   const shortestMs = Math.min(...goal.machine.cases.map(({ run }) => run.untilUs)) / 1000
-  const servers = [...new Set(runs.flatMap(({ session }) => session.servers))].slice(0, MAX_DELAYED_SERVERS)
+  const servers = [...new Set(starts.flatMap(({ session }) => session.servers))].slice(0, MAX_DELAYED_SERVERS)
   return [
     ...OTHER_SEEDS.map(offset => withSeed(lab, goal, lab.seed + offset)),
-    ...DELAYS.flatMap(share => servers.map(server => withSlowSender(lab, goal, server, Math.ceil(shortestMs * share)))),
+    ...DELAYS.map(share => Math.ceil(shortestMs * share)).flatMap(minMs =>
+      servers.map(server => ({
+        description: `if the messages of ${server} take at least ${formatInUnit(minMs, 'ms')}`,
+        starts: starts.map(run => withSlowSender(run, server, minMs)),
+      })),
+    ),
   ]
 }
 
@@ -52,14 +68,17 @@ const isHarmed = (goal: MachineGoal, { kind, session }: CaseRun): boolean =>
 /** The path begins at the goal. */
 export const timingErrors = (lab: Lab, goal: MachineGoal, played: EveryRoutine): readonly LabError[] => {
   const winners = played.routines.filter(hasWon)
-  for (const timing of winners.length > 0 ? timingsOf(lab, goal, played) : []) {
-    const starts = startCases(timing.lab, timing.goal)
-    const tries = winners.map(({ routine }) => ({ routine, runs: starts.map(run => followRoutine(goal, run, routine)) }))
+  if (winners.length === 0) return []
+  for (const timing of timingsOf(lab, goal, played.routines[0]!.runs)) {
+    const tries = winners.map(({ routine }) => ({
+      routine,
+      runs: timing.starts.map(run => followRoutine(goal, run, routine)),
+    }))
     const lucky = tries.find(({ runs }) => runs.some(run => isHarmed(goal, run)))
     if (lucky === undefined) continue
     const safe =
       tries.find(({ runs }) => runs.every(run => run.kind !== 'asks' && !isHarmed(goal, run))) ??
-      playEveryRoutine(timing.lab, timing.goal).routines.find(hasWon)
+      playEveryRoutine(goal, timing.starts).routines.find(hasWon)
     if (safe === undefined) continue
     const { description } = goal.machine.cases[lucky.runs.findIndex(run => isHarmed(goal, run))]!
     const message = `"${formatChoices(lucky.routine)}" wins by luck: ${timing.description}, it fails the case "${description}", where "${formatChoices(safe.routine)}" does no harm. Add a case or a step that it fails.`

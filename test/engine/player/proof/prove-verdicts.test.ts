@@ -13,7 +13,11 @@ const [oneEmail, dilemma] = worker.goals
 const [notLost, notRepeated] = oneEmail.steps
 
 const labWith = (changes, base = oneEmail, rest = {}) =>
-  resolveLabWithBuiltIns({ id: 'worker', title: 'Worker', ...labSchema.parse({ ...worker, ...rest, goals: [{ ...base, ...changes }] }) })
+  resolveLabWithBuiltIns({
+    id: 'worker',
+    title: 'Worker',
+    ...labSchema.parse({ ...worker, ...rest, goals: [{ ...base, ...changes }] }),
+  })
 
 const reportsOf = (lab, panels = [], timings = 'as written') =>
   proveVerdicts(lab, lab.goals[0], panels, timings).map(({ path, message }) => `${path.slice(2).join('.')}: ${message}`)
@@ -25,7 +29,10 @@ const withBecause = because => ({ steps: [{ ...notLost, because }, notRepeated] 
 const withHarm = harm => ({ steps: [{ ...notLost, harm }, notRepeated] })
 /** Without a crash after the email, a plain send wins too. */
 const twoWinners = {
-  cases: [{ say: 'no crash' }, { say: 'a crash after an ack', do: 'crash(w1)@when(w1 shows step=ack and w1 shows steps=1)' }],
+  cases: [
+    { say: 'no crash' },
+    { say: 'a crash after an ack', do: 'crash(w1)@when(w1 shows step=ack and w1 shows steps=1)' },
+  ],
 }
 
 it('a sound goal and a sound dilemma get no report', () => {
@@ -48,14 +55,26 @@ describe('the game', () => {
   it.each([
     ['cannot be lost', { cases: [{ say: 'no crash' }] }, /^steps: this page cannot be lost/],
     ['cannot be won', { choices: ['send', 'ack'], solution: 'choose(send)' }, /^steps: this page cannot be won/],
-    ['has a choice that never comes up', { choices: { ...oneEmail.choices, skip: 'skip it' } }, /^choices.skip: .*never offered/],
-    ['has two choices with one label', { choices: { ...oneEmail.choices, ack: 'send the email' } }, /^choices.ack: .*"send" and "ack" have the same label/],
+    [
+      'has a choice that never comes up',
+      { choices: { ...oneEmail.choices, skip: 'skip it' } },
+      /^choices.skip: .*never offered/,
+    ],
+    [
+      'has two choices with one label',
+      { choices: { ...oneEmail.choices, ack: 'send the email' } },
+      /^choices.ack: .*"send" and "ack" have the same label/,
+    ],
     [
       'has a fault that never strikes',
       { cases: [...oneEmail.cases, { say: 'a late crash', do: 'crash(w1)@when(w1 shows steps=9)' }] },
       /^cases.2: in the case "a late crash", "crash\(w1\).* never happens \(its condition did not hold/,
     ],
-    ['starts with a command that never runs', { start: `${oneEmail.start} crash(w1)@9000` }, /^start: .*"crash\(w1\)@9000" never happens/],
+    [
+      'starts with a command that never runs',
+      { start: `${oneEmail.start} crash(w1)@9000` },
+      /^start: .*"crash\(w1\)@9000" never happens/,
+    ],
   ])('is reported if it %s', (_, changes, report) => {
     expect(reportsOf(labWith(changes))).toContainEqual(expect.stringMatching(report))
   })
@@ -78,11 +97,23 @@ describe('the game', () => {
 
 describe('a sentence', () => {
   it.each([
-    ['because', withBecause({ text: 'No.', truth: 'not did crash' }), `steps.0.because.0: "No." is false in ${CRASH} after "choose(ack)"`],
+    [
+      'because',
+      withBecause({ text: 'No.', truth: 'not did crash' }),
+      `steps.0.because.0: "No." is false in ${CRASH} after "choose(ack)"`,
+    ],
     ['harm', withHarm({ text: 'No.', truth: 'not did crash' }), `steps.0.harm.0: "No." is false in ${CRASH}`],
     ['passed', { passed: { text: 'No.', truth: 'not did crash' } }, `passed.0: "No." is false in ${CRASH}`],
-    ['lost', { lost: [{ ...oneEmail.lost[0], because: 'No.', truth: 'not did crash' }] }, `lost.0: "No." is false in ${CRASH}`],
-    ['why', { why: { text: 'No.', truth: 'did crash' } }, 'why.0: "No." is false after "choose(send-by-message)": in the case "no crash"'],
+    [
+      'lost',
+      { lost: [{ ...oneEmail.lost[0], because: 'No.', truth: 'not did crash' }] },
+      `lost.0: "No." is false in ${CRASH}`,
+    ],
+    [
+      'why',
+      { why: { text: 'No.', truth: 'did crash' } },
+      'why.0: "No." is false after "choose(send-by-message)": in the case "no crash"',
+    ],
   ])('of %s is reported with a run of which it is false', (_, changes, report) => {
     expect(reportsOf(labWith(changes))).toEqual([expect.stringContaining(report)])
   })
@@ -129,18 +160,23 @@ describe('a sentence', () => {
 })
 
 it('a picture is reported if it tells two cases apart, even off the way of the solution', () => {
-  const gauge = { label: 'emails', amount: 'applied of mail', max: 1 }
-  const late = { say: 'Bob leaves', do: 'crash(bob)@when(w1 shows step=note)' }
-  const bob = { leak: { kind: 'gauges', title: [{ text: 'Gone', when: 'bob is down' }, 'Here'], gauges: [gauge] } }
-  expect(reportsOf(labWith({ picture: 'leak', cases: [...dilemma.cases, late] }, dilemma, { panels: bob }), ['leak'])).toEqual([
-    expect.stringMatching(/^picture: the panel leak differs .*"no crash" and "Bob leaves", after "choose\(note\)"/),
+  const gauge = { label: 'requests', amount: 'operations of bob', max: 2 }
+  const late = { say: 'Bob looks', do: 'read(bob inbox)@when(w1 shows step=note)' }
+  const bob = { leak: { kind: 'gauges', title: 'Bob', gauges: [gauge] } }
+  expect(
+    reportsOf(labWith({ picture: 'leak', cases: [...dilemma.cases, late] }, dilemma, { panels: bob }), ['leak']),
+  ).toEqual([
+    expect.stringMatching(/^picture: the panel leak differs .*"no crash" and "Bob looks", after "choose\(note\)"/),
   ])
 })
 
 it('a winner is reported if it needs a kind order of the messages', () => {
   const rest = {
     nodes: { ...worker.nodes, w2: { role: 'worker' } },
-    roles: { ...worker.roles, worker: { ...worker.roles.worker, config: { ...worker.roles.worker.config, workMs: [100, 100] } } },
+    roles: {
+      ...worker.roles,
+      worker: { ...worker.roles.worker, config: { ...worker.roles.worker.config, workMs: [100, 100] } },
+    },
   }
   const goal = {
     id: 'in-order',
@@ -159,6 +195,8 @@ it('a winner is reported if it needs a kind order of the messages', () => {
   const lab = labWith({}, goal, rest)
   expect(reportsOf(lab)).toEqual([])
   expect(reportsOf(lab, [], 'others too')).toEqual([
-    expect.stringMatching(/^cases: "choose\(deliver inbox\) choose\(deliver inbox\)" wins by luck: if the messages of w\d/),
+    expect.stringMatching(
+      /^cases: "choose\(deliver inbox\) choose\(deliver inbox\)" wins by luck: if the messages of w\d/,
+    ),
   ])
 })
