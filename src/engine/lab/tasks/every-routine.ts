@@ -33,7 +33,7 @@ export interface CaseRun {
 
 export interface PlayedRoutine {
   readonly routine: readonly Rule[]
-  /** For each case. */
+  /** For each case. Those that the learner has not reached are still at their start. */
   readonly runs: readonly CaseRun[]
   /** What the learner has to decide next. Null once there is a verdict. */
   readonly situation: Situation | null
@@ -99,9 +99,14 @@ export const followRoutine = (goal: MachineGoal, run: CaseRun, routine: readonly
 
 /** The learner meets the cases in order until one fails. In a dilemma they go on, because the other steps count too. */
 const played = (goal: MachineGoal, routine: readonly Rule[], from: readonly CaseRun[]): PlayedRoutine => {
-  const runs = from.map(run => followRoutine(goal, run, routine))
-  const open = runs.find(({ kind }) => (goal.machine.isDilemma ? kind === 'asks' : kind !== 'passed'))
-  return { routine, runs, situation: open?.kind === 'asks' ? open.session.operator!.undecided : null }
+  const runs = [...from]
+  for (const index of runs.keys()) {
+    const run = followRoutine(goal, from[index]!, routine)
+    runs[index] = run
+    if (run.kind === 'asks') return { routine, runs, situation: run.session.operator!.undecided }
+    if (run.kind === 'failed' && !goal.machine.isDilemma) break
+  }
+  return { routine, runs, situation: null }
 }
 
 const afterChoice = (goal: MachineGoal, { routine, runs, situation }: PlayedRoutine, choice: string): PlayedRoutine =>
@@ -122,7 +127,7 @@ const alongChoices = (
 export interface EveryRoutine {
   /** The shortest first, beginning with the empty one. */
   readonly routines: readonly PlayedRoutine[]
-  /** Every run that they have come to, once. */
+  /** Every run that the page can show, once. */
   readonly runs: readonly CaseRun[]
   /** False if the search has reached its bound. The author's own attempts are then played as well. */
   readonly isComplete: boolean

@@ -1,7 +1,7 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import type { MachineGoal } from '../../lab/definition/tasks.ts'
-import { type CaseRun, type EveryRoutine, formatChoices } from '../../lab/tasks/every-routine.ts'
+import { type CaseRun, type EveryRoutine, followRoutine, formatChoices } from '../../lab/tasks/every-routine.ts'
 import { tryCase } from '../../lab/tasks/trial.ts'
 import { setupEndUsOf } from '../stage-run.ts'
 
@@ -26,25 +26,23 @@ const screenOf = (lab: Lab, goal: MachineGoal, { caseIndex, decisions }: CaseRun
  * A machine cannot tell two cases apart if it has met the same situations in both, taken the same steps, and received
  * the same messages. Their pictures must then be equal. The path begins at the goal.
  */
-export const pictureErrors = (
-  lab: Lab,
-  goal: MachineGoal,
-  { runs }: EveryRoutine,
-  panels: readonly string[],
-): readonly LabError[] => {
+export const pictureErrors = (lab: Lab, goal: MachineGoal, { routines }: EveryRoutine, panels: readonly string[]): readonly LabError[] => {
+  if (panels.length === 0) return []
   const { node, picture } = goal.machine
   const pastOf = ({ decisions, session: { operator, world } }: CaseRun): string =>
-    JSON.stringify([decisions, operator!.undecided!.id, world.nodes[node]?.byHand?.taken])
-  const deciding = runs.filter(({ kind }) => kind === 'asks' && panels.length > 0)
-  for (const alike of Map.groupBy(deciding, pastOf).values()) {
-    const screens = alike.length > 1 ? alike.map(run => screenOf(lab, goal, run, panels)) : []
-    for (const { name, received, pictures } of screens) {
-      const first = screens.find(screen => screen.received === received)!
-      const panel = panels.find((_, index) => pictures[index] !== first.pictures[index])
-      if (panel === undefined) continue
-      const { decisions } = alike[0]!
-      const when = decisions.length > 0 ? `after "${formatChoices(decisions)}"` : 'before the first choice'
-      const message = `the panel ${panel} differs between cases that look the same to the machine: "${first.name}" and "${name}", ${when}. Draw only what it knows.`
+    JSON.stringify([decisions, operator?.undecided?.id, world.nodes[node]?.byHand?.taken])
+  const screens = new Map<CaseRun, ReturnType<typeof screenOf>>()
+  const screenAt = (run: CaseRun) => screens.getOrInsertComputed(run, () => screenOf(lab, goal, run, panels))
+  for (const { routine, runs } of routines.filter(({ situation }) => situation !== null)) {
+    // A case that is over has not met this situation, or the learner would have been asked there.
+    const [open, ...later] = runs.filter(({ kind }) => kind === 'asks')
+    const twins = later.map(run => followRoutine(goal, run, routine)).filter(run => pastOf(run) === pastOf(open!))
+    for (const twin of twins) {
+      const [one, other] = [screenAt(open!), screenAt(twin)]
+      const panel = panels.find((_, index) => one.pictures[index] !== other.pictures[index])
+      if (panel === undefined || one.received !== other.received) continue
+      const when = routine.length > 0 ? `after "${formatChoices(routine)}"` : 'before the first choice'
+      const message = `the panel ${panel} differs between cases that look the same to the machine: "${one.name}" and "${other.name}", ${when}. Draw only what it knows.`
       return [new LabError([picture === null ? 'fog' : 'picture'], message)]
     }
   }

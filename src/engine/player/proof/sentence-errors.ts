@@ -40,7 +40,7 @@ const showingsOfRun = (goal: MachineGoal, run: CaseRun): readonly Showing[] => {
     return texts.length === 0 ? [] : [{ path, where, sentence: null, remedy: ADD_ENTRY }]
   }
   if (run.kind === 'passed') return ofList(machine.successes, 'passed')
-  const broken = parts.filter(step => breaksStep(run, step))
+  const broken = parts.findIndex(step => breaksStep(run, step))
   const rule = deadEnds.find(({ when }) => conditionHolds(when, session))
   const rulePath = rule ? ['lost', deadEnds.indexOf(rule)] : []
   // As in `reasonsForLoss`, the first step that has something to say gives the reason.
@@ -50,7 +50,7 @@ const showingsOfRun = (goal: MachineGoal, run: CaseRun): readonly Showing[] => {
     ? show(rule.because, rule, rulePath)
     : (causes.find(({ sentence }) => sentence) ??
       causes[0] ?? { path: ['steps', parts.indexOf(failed[0]!)], where, sentence: null, remedy: 'add a "because"' })
-  return [reason, ...broken.flatMap(step => ofList(step.harms, 'steps', parts.indexOf(step), 'harm'))]
+  return [reason, ...ofList(parts[broken]?.harms, 'steps', broken, 'harm')]
 }
 
 /** A dilemma is found with whichever routine keeps the step that was still missing. */

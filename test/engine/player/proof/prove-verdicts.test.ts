@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { labSchema } from '../../../../src/engine/lab/definition/lab-schema.ts'
-import { everyRoutineOf, formatChoices } from '../../../../src/engine/lab/tasks/every-routine.ts'
+import { everyRoutineOf } from '../../../../src/engine/lab/tasks/every-routine.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
-import { isStepKept, startTrial, trialsAfterChoices, tryCase } from '../../../../src/engine/lab/tasks/trial.ts'
+import { everyTrial, isStepKept, startTrial, trialsAfterChoices, openSituationOf } from '../../../../src/engine/lab/tasks/trial.ts'
 import { proveVerdicts } from '../../../../src/engine/player/proof/prove-verdicts.ts'
 import { verdictOnCase, whyOfSolution } from '../../../../src/engine/player/routine-verdict.ts'
 import { WORKER_LAB } from '../../../tui/screens/lesson/worker-lesson.ts'
@@ -40,15 +40,18 @@ it('a sound goal and a sound dilemma get no report', () => {
   expect(reportsOf(labWith({}, dilemma))).toEqual([])
 })
 
-it('the search ends each case as the page does, under every routine', () => {
-  const lab = labWith({}, dilemma)
+it.each([oneEmail, dilemma])('the search asks and ends as the page does, under every routine of $id', definition => {
+  const lab = labWith({}, definition)
   const [goal] = lab.goals
   const { routines, isComplete } = everyRoutineOf(lab, goal)
   expect(isComplete).toBe(true)
-  expect(routines.map(({ routine }) => formatChoices(routine))).toContain('choose(send) choose(note) choose(skip)')
+  expect(routines.length).toBe([...everyTrial(startTrial(lab, goal))].length)
   const endOf = ({ kind, session }) => [kind, session.nowUs, session.history, session.world.nodes.w1.byHand]
-  for (const { routine, runs } of routines)
-    expect(runs.map(endOf)).toEqual(goal.machine.cases.map(one => endOf(tryCase({ lab, goal, routine }, one))))
+  for (const { routine, runs, situation } of routines) {
+    const trial = trialAfter(lab, ...routine.map(({ choice }) => choice))
+    expect(situation).toEqual(openSituationOf(trial))
+    expect(runs.slice(0, trial.results.length).map(endOf)).toEqual(trial.results.map(endOf))
+  }
 })
 
 describe('the game', () => {
