@@ -74,7 +74,3 @@ export const numberedChoicesOf = (trial: Trial): readonly { readonly digit: numb
   (openSituationOf(trial)?.choices ?? [])
     .map(choice => ({ digit: digitOfChoice(trial, choice), choice }))
     .toSorted((a, b) => a.digit - b.digit)
-
-/** The keys with which a learner makes this routine. */
-export const digitsOfRoutine = (trial: Trial): readonly string[] =>
-  trial.routine.map(({ choice }) => `${digitOfChoice(trial, choice)}`)

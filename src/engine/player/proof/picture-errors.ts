@@ -26,7 +26,12 @@ const screenOf = (lab: Lab, goal: MachineGoal, { caseIndex, decisions }: CaseRun
  * A machine cannot tell two cases apart if it has met the same situations in both, taken the same steps, and received
  * the same messages. Their pictures must then be equal. The path begins at the goal.
  */
-export const pictureErrors = (lab: Lab, goal: MachineGoal, { routines }: EveryRoutine, panels: readonly string[]): readonly LabError[] => {
+export const pictureErrors = (
+  lab: Lab,
+  goal: MachineGoal,
+  { routines }: EveryRoutine,
+  panels: readonly string[],
+): readonly LabError[] => {
   if (panels.length === 0) return []
   const { node, picture } = goal.machine
   const pastOf = ({ decisions, session: { operator, world } }: CaseRun): string =>

@@ -1,6 +1,6 @@
 // A routine can pass every case because the messages happened to come in a kind order. So each winner plays the cases
 // again at other timings. Only harm counts there, since a slower network would make anybody miss a deadline, and only
-// if some routine avoids it.
+// if another winner avoids it.
 
 import { formatInUnit } from '../../kernel/units.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -22,6 +22,8 @@ interface Timing {
   readonly description: string
   /** Each case at its first decision. */
   readonly starts: readonly CaseRun[]
+  /** Whether the page's own numbers still hold. If not, a routine that loses as written proves nothing by winning. */
+  readonly keepsNumbers: boolean
 }
 
 const OTHER_SEEDS = [1, 2]
@@ -32,7 +34,11 @@ const MAX_DELAYED_SERVERS = 8
 /** A case that names its own seed is about that very luck, and keeps it. */
 const withSeed = (lab: Lab, goal: MachineGoal, seed: number): Timing => {
   const cases = goal.machine.cases.map(one => (one.run.seed === lab.seed ? { ...one, run: { ...one.run, seed } } : one))
-  return { description: `with the seed ${seed}`, starts: startCases(lab, { ...goal, machine: { ...goal.machine, cases } }) }
+  return {
+    description: `with the seed ${seed}`,
+    keepsNumbers: true,
+    starts: startCases(lab, { ...goal, machine: { ...goal.machine, cases } }),
+  }
 }
 
 /**
@@ -55,6 +61,7 @@ const timingsOf = (lab: Lab, goal: MachineGoal, starts: readonly CaseRun[]): rea
     ...DELAYS.map(share => Math.ceil(shortestMs * share)).flatMap(minMs =>
       servers.map(server => ({
         description: `if the messages of ${server} take at least ${formatInUnit(minMs, 'ms')}`,
+        keepsNumbers: false,
         starts: starts.map(run => withSlowSender(run, server, minMs)),
       })),
     ),
@@ -78,7 +85,7 @@ export const timingErrors = (lab: Lab, goal: MachineGoal, played: EveryRoutine):
     if (lucky === undefined) continue
     const safe =
       tries.find(({ runs }) => runs.every(run => run.kind !== 'asks' && !isHarmed(goal, run))) ??
-      playEveryRoutine(goal, timing.starts).routines.find(hasWon)
+      (timing.keepsNumbers ? playEveryRoutine(goal, timing.starts).routines.find(hasWon) : undefined)
     if (safe === undefined) continue
     const { description } = goal.machine.cases[lucky.runs.findIndex(run => isHarmed(goal, run))]!
     const message = `"${formatChoices(lucky.routine)}" wins by luck: ${timing.description}, it fails the case "${description}", where "${formatChoices(safe.routine)}" does no harm. Add a case or a step that it fails.`

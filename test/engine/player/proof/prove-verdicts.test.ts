@@ -3,7 +3,13 @@ import { parse } from 'yaml'
 import { labSchema } from '../../../../src/engine/lab/definition/lab-schema.ts'
 import { everyRoutineOf } from '../../../../src/engine/lab/tasks/every-routine.ts'
 import { resolveLabWithBuiltIns } from '../../../../src/engine/lab/tasks/lab-evaluator.ts'
-import { everyTrial, isStepKept, startTrial, trialsAfterChoices, openSituationOf } from '../../../../src/engine/lab/tasks/trial.ts'
+import {
+  everyTrial,
+  isStepKept,
+  openSituationOf,
+  startTrial,
+  trialsAfterChoices,
+} from '../../../../src/engine/lab/tasks/trial.ts'
 import { proveVerdicts } from '../../../../src/engine/player/proof/prove-verdicts.ts'
 import { verdictOnCase, whyOfSolution } from '../../../../src/engine/player/routine-verdict.ts'
 import { WORKER_LAB } from '../../../tui/screens/lesson/worker-lesson.ts'
