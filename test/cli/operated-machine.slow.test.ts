@@ -1,5 +1,5 @@
 // cspell:ignore akc sned mesage
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
@@ -91,6 +91,8 @@ describe('lesson check on an operated machine', () => {
 
   it('fails on a false verdict in the bundled course', () => {
     const folder = saveLesson(WORKER_LAB.replace('truth: did crash', 'truth: not did crash'))
+    for (const name of ['glossary.yaml', 'misconceptions.yaml'])
+      cpSync(join('lessons', name), join(folder, '../..', name))
     const [part] = loadCoursePartsForLessonCheck(folder)
     expect(part.check().errors.map(({ message }) => message)).toEqual([expect.stringContaining('is false in the case')])
   })
