@@ -105,7 +105,7 @@ const isAtomKnown = (atom: Condition, fog: Fog, run: RunView): boolean => {
 const isKnown = (condition: Condition, fog: Fog, run: RunView): boolean =>
   atomsOf(condition).every(atom => isAtomKnown(atom, fog, run))
 
-/** Kleene's three-valued logic: undefined if the answer depends on something in the fog. */
+/** Answers in three values: undefined if the answer depends on something in the fog. */
 export const holdsInFog = (
   condition: Condition,
   fog: Fog,

@@ -17,14 +17,26 @@ const pages = lessonsAndChapters(bundledCourse.index)
     }),
   )
 
+const traceOf = (session, untilUs) => {
+  const trace = []
+  const isAt = event => {
+    trace.push(event)
+    return false
+  }
+  session.advanceTo(untilUs, { isAt })
+  return trace
+}
+
 /** All that has happened at the nodes in sight, with its times, and what the page has told of the links. */
-const knowledgeOf = (session, { nodes, clients, showsCuts }) => {
+const knowledgeOf = (session, trace, { nodes, clients, showsCuts }) => {
   const inSight = [...nodes, ...clients]
-  const events = session.recorded.view.trace.flatMap(({ atUs, cause, effects }) =>
-    inSight.includes(cause.node) || effects.some(({ node }) => inSight.includes(node))
-      ? `${atUs} ${cause.type} ${cause.message?.from} ${cause.message?.info.label}`
-      : [],
-  )
+  const events = trace
+    .filter(({ atUs }) => atUs <= session.nowUs)
+    .flatMap(({ atUs, cause, effects }) =>
+      inSight.includes(cause.node) || effects.some(({ node }) => inSight.includes(node))
+        ? `${atUs} ${cause.type} ${cause.message?.from} ${cause.message?.info.label}`
+        : [],
+    )
   const cuts = showsCuts && session.nodes.map(from => session.nodes.map(to => session.isCut(from, to)))
   return JSON.stringify([events, cuts, inSight.map(node => session.world.nodes[node] && session.view(node))])
 }
@@ -39,14 +51,18 @@ it.each(pages)('the fog of $name gives nothing away at any moment', ({ lesson, p
   const { routine } = trialsOfSolution(lab, goal)[0]
   let sessions = machine.cases.map(one => LabSession.create(lab, runOfCase(one, routine)))
   const endUs = Math.min(...sessions.map(({ untilUs }) => untilUs))
-  const times = sessions
-    .flatMap(session => session.advanceTo(endUs).recorded.view.trace)
+  const traces = sessions.map(session => traceOf(session, endUs))
+  const times = traces
+    .flat()
     .filter(({ cause }) => cause.type !== 'timer' && cause.message?.info.purpose !== 'heartbeat')
     .map(({ atUs }) => atUs + 1)
     .filter(atUs => atUs >= context.setupEndUs && atUs < endUs)
+  expect(times).not.toEqual([])
   for (const atUs of [...new Set(times)].sort((a, b) => a - b).slice(0, MOMENTS)) {
     sessions = sessions.map(session => session.advanceTo(atUs))
-    for (const [first, ...alike] of Map.groupBy(sessions, session => knowledgeOf(session, machine.fog)).values())
+    for (const [first, ...alike] of Map.groupBy(sessions, (session, index) =>
+      knowledgeOf(session, traces[index], machine.fog),
+    ).values())
       for (const other of alike)
         for (const panel of panels)
           expect(other.picture(panel, context), `at ${atUs} µs`).toEqual(first.picture(panel, context))
