@@ -100,6 +100,7 @@ failures/proof-of-work:
   she-falls-behind: the-odds
   coins-instead-of-computers: who-writes-the-next-block
   has-this-happened-for-real: who-has-the-coin
+  a-secret-chain: the-odds
 failures/symmetric-partition:
   it-heals-again: a-quorum
   no-promise-is-broken: a-quorum

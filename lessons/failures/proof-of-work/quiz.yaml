@@ -36,7 +36,7 @@ items:
       - say: give themselves a million new coins
         why: Everybody checks each block, and drops one that breaks the rules.
   - id: merchant
-    page: a-secret-chain
+    page: the-odds
     difficulty: easy
     optional: true
     reasoning: true

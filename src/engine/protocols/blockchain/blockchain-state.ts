@@ -38,7 +38,7 @@ export type DoubleSpendAttack = {
    * - `premining`: the attacker is mining the first secret block, which holds its payment to itself.
    * - `race`: the attacker has paid in public, and its fork is racing the public chain.
    * - `won`: the attacker has published its fork, which was the longer chain.
-   * - `lost`: a learner has published it although it was not.
+   * - `lost`: a learner has given up, or has published it although it was not.
    */
   phase: 'premining' | 'race' | 'won' | 'lost'
   /** Only an attacker that mines `private-until-delivery` hears of the delivery. */

@@ -387,10 +387,18 @@ const manual: Manual<BlockchainNodeState, Out> = {
       isPossible: ({ memory }) => memory.attack?.phase === 'race',
       take: (state, out) => publish(state, state.memory.attack!, out),
     },
+    'give-up': {
+      label: 'give up the attack',
+      isPossible: ({ memory: { attack } }) => attack?.phase === 'race' && attack.hasGoods === true,
+      take: ({ memory }) => {
+        memory.attack!.phase = 'lost'
+      },
+    },
   },
   facts: {
     depth: 'the confirmations of the payment that a merchant has yet to honour; from `confirmations` on, "6 or more"',
     fork: 'whether the secret fork is `longer`, `equally long` or `shorter`',
+    gap: 'the same with the distance, such as `2 blocks shorter`; from three on, `3 or more blocks shorter`',
     goods: '`delivered`, once an attacker has heard of that',
   },
   knows: state => {
@@ -399,7 +407,11 @@ const manual: Manual<BlockchainNodeState, Out> = {
     if (attack?.phase === 'race') {
       const lead = attackerLead(attack, chain)
       const fork = textFact('fork', lead > 0 ? 'longer' : lead < 0 ? 'shorter' : 'equally long')
-      return attack.hasGoods ? [fork, textFact('goods', 'delivered')] : [fork]
+      const gap = textFact(
+        'gap',
+        lead >= 0 ? fork.value : `${['1 block', '2 blocks'][-lead - 1] ?? '3 or more blocks'} shorter`,
+      )
+      return attack.hasGoods ? [fork, gap, textFact('goods', 'delivered')] : [fork, gap]
     }
     const [payment] = undeliveredPayments(state)
     if (payment === undefined) return []
