@@ -38,14 +38,6 @@ panels:
       - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
       - { text: "total ${bank.charged}", tint: strong }
       - { text: total $0, tint: strong }
-  in-the-dark:
-    kind: path
-    title: a ticket for $30
-    boxes:
-      - { name: shop, lines: [""] }
-      - { name: network, lines: [{ text: "lost?", tint: lit }] }
-      - { name: bank, lines: [{ text: "charged?", tint: lit }] }
-    arrows: [[{ from: shop, to: network, label: "$30, key 1" }]]
   # The claims "lost-answer", "lost-question", "slow-answer" and their twins with a key check these rows.
   silences:
     kind: table
@@ -161,28 +153,35 @@ goals:
     you: shop
     knobs: { numbers: "on" }
     start: w@0
-    picture: in-the-dark
+    fog: true
     knows:
       you sent: charge $30, with key 1
       you got: "{failure}"
     choices:
       give-up: give up
-      retry-new-key: ask again, with key 2
+      retry-new-key: ask again, with a fresh key
       retry: ask again, with key 1
     cases:
       - { say: your request is lost, do: l@0, untilMs: 1500 }
       - { say: the bank's answer is lost, do: d@0, untilMs: 1500 }
+    endsOn: 2
+    passed: { text: Paid once, truth: bank has charged=30 and alice ok }
     steps:
       - say: she sees "paid"
         when: alice ok
+        harm:
+          - { when: bank has charged=30, text: "Paid, but no ticket" }
+          - { text: No sale, truth: measure calls of bank = 0 }
         because:
-          - { when: bank has charged=30, text: "The bank took her $30, but you gave up, so she has paid for nothing." }
-          - text: Your request was lost, and so is the sale. Had the answer been lost, she would have paid for nothing.
+          - { when: bank has charged=30, text: "The bank took her $30, but you never found out." }
+          - text: Your request never reached the bank, and nobody sent it again.
+            truth: measure calls of bank = 0
       - say: no second charge
         when: alice invoked and not measure applied of bank >= 2
+        harm: { text: Charged twice, truth: bank has charged=60 }
         because: The bank had already charged key 1. It took key 2 for another payment.
     tips:
-      - Has the bank charged her? You cannot know, so find a step that is right either way.
+      - Has the bank charged her already? Can you tell?
       - What does the bank do with a key that it has already seen?
       - Ask again, with key 1.
     solution: choose(retry)

@@ -17,8 +17,8 @@ export const start: Protocol[] = [
   {
     places: ['start/one-click/to-remember'],
     promise: 'charges each key once, and repeats its receipt',
-    assumes: ['lockAccount is SELECT ... FOR UPDATE'],
-    timeouts: 'db has a timeout',
+    assumes: ['other charges must now wait'],
+    timeouts: 'a database call fails if it takes too long',
     scene: async world => {
       const { machine, together, retry, settle } = world
       const { db, rowsOf } = databaseOf(
