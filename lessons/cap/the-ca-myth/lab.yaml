@@ -253,13 +253,13 @@ goals:
       - do: write(alice ferry 8)@600 cut(alice|n1)@450
         because: A covers only requests that reach a replica. And Alice got no OK for 8:00, so 9:00 is not stale.
   - id: two-worlds
-    say: Try to keep C and A
+    say: Keep both promises
     why:
-      text: You can answer, or you can avoid stale answers, but not both.
+      text: Whether or not Alice has moved the ferry, you hear the same silence.
       truth: always
     you: n3
     fog: { except: [cuts] }
-    dilemma: true
+    dilemma: You cannot keep both C and A
     knobs: { alone: "on" }
     start: p@500 read(bob ferry)@800
     knows:
@@ -270,29 +270,35 @@ goals:
       forward: ask Mainland
       refuse: give Bob an error
       wait 1000: wait for a second
-      fall-back: give up on Mainland, and say 9:00
-      give-up: give up, and give Bob an error
+      fall-back: give up, and say 9:00
+      give-up: give up, and send an error
     cases:
       - { say: Alice changed nothing, untilMs: 5000 }
-      - { say: "Alice has an OK for 8:00", do: write(alice ferry 8)@600, untilMs: 5000 }
+      - { say: Alice moved the ferry, do: write(alice ferry 8)@600, untilMs: 5000 }
+    passed: { text: Bob catches the ferry, truth: bob.read ok =9 and n1 has ferry=9 }
     steps:
       - say: no stale read (C)
         when: not see stale-read
+        harm: { text: Bob misses the ferry, truth: bob.read ok =9 and n1 has ferry=8 }
         because:
           - when: ever (n3 shows step=forward)
-            text: Your question never reached Mainland, so asking told you nothing. Your 9:00 was stale.
-          - text: Alice had her OK for 8:00, and you could not know it. Your 9:00 was stale.
+            truth: alice.write ok =8 and bob.read ok =9
+            text: Alice had her OK for 8:00, so your 9:00 was stale. Your question never reached Mainland.
+          - text: Alice had her OK for 8:00, so your 9:00 was stale. The news never reached you.
             truth: alice.write ok and bob.read ok =9
       - say: Bob gets a time (A)
         when: bob.read ok
+        harm:
+          - { text: Bob gets only an error, when: bob.read fail }
+          - { text: Bob waits in vain, truth: bob.read unknown }
         because:
           - when: bob.read fail
             text: An error is never stale, but it does not tell Bob when the ferry leaves.
-          - text: Nothing gets through a cut cable, however long you wait. Bob gave up.
+          - text: Nothing gets through a cut cable, however long you wait.
             truth: bob.read unknown
     tips:
-      - Is there anything that you could see in one case, but not in the other?
-      - One choice keeps only A, and another only C. Try both.
+      - What can you find out about the time that Mainland has?
+      - If your answer breaks one promise, see what it takes to keep that one.
       - Tell Bob 9:00. Then press ! and give him an error.
     solution: choose(answer) choose(refuse)
     wrong:
