@@ -486,7 +486,7 @@ start/one-click/lesson.md:
     hash: "953163ac"
   An answer that is not: { read: "Twilio, Billing incident post-mortem, 2013 (excerpts)", hash: "96b19531" }
   snippet 1: { tried: PostgreSQL 18.6, test: one-click.slow, hash: "8c98cf60" }
-  The lock makes a retry: { read: "PostgreSQL documentation, Transaction isolation (excerpts)", hash: "7f2302c7" }
+  A retry waits for the: { read: "PostgreSQL documentation, Transaction isolation (excerpts)", hash: "993d90c7" }
   Payment APIs such as Stripe's: { read: "Stripe API reference, Idempotent requests", hash: "0d6b0c0b" }
 tools.yaml:
   Kafka scaling/queues ack:
