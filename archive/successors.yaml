@@ -172,6 +172,7 @@ scaling/queues:
   a-worker-crashes: two-emails
   at-least-once: two-emails
   when-to-acknowledge: be-the-worker
+  be-the-queue: more-workers
 scaling/sharding:
   one-famous-customer: a-celebrity
 start/one-click:

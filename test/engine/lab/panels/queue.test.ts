@@ -120,7 +120,9 @@ describe('the queue panel', () => {
   })
 
   it('draws only what the broker has seen if it has no workers', () => {
-    expect(read(panelAt(bundledLab('scaling/queues'), 'own', 'w@0', 2100)).slice(1)).toEqual([
+    const panels = { own: { kind: 'queue', title: 'the email queue', broker: 'queue' } } as const
+    const lab = resolveLabWithBuiltIns({ ...bundledLab('scaling/queues').definition, panels, goals: [] })
+    expect(read(panelAt(lab, 'own', 'w@0', 2100)).slice(1)).toEqual([
       'waiting: none.',
       'taken: Alice, Carol.',
       'deleted: Bob (struck out).',
