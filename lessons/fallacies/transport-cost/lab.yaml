@@ -4,13 +4,13 @@ nodes:
   app: { role: asker }
   orders: { role: asker }
   alice: { role: visitor }
-  carol: { role: visitor }
   bob: { role: visitor }
   api: { role: profiles }
   p1..p10: { role: asker }
 roles:
   asker: { protocol: api-client, kind: client, config: { servers: [api], many: true } }
-  visitor: { protocol: api-client, kind: client, config: { servers: [api], conditional: true } }
+  visitor:
+    { protocol: api-client, kind: client, config: { servers: [api], conditional: true, cached: [profile, photo] } }
   profiles:
     protocol: api
     config:
@@ -26,17 +26,23 @@ network:
   links:
     app|api: { latencyMs: 10 }
     p1..p10|api: { latencyMs: 10 }
-    alice,carol,bob|api: { latencyMs: 20 }
+    alice,bob|api: { latencyMs: 20 }
 untilMs: 800
 deadlineMs: 1500
 paceMsPerS: 80
 map:
   - "orders       api       app"
   - "bob                  alice"
-  - "p1                   carol"
+  - "p1"
 cards:
   profiles: ["{calls} calls"]
-words: { nothing: "0", answered: done, held: from an earlier view }
+words:
+  nothing: "0"
+  answered: done
+  held: from her last visit
+  profile: Bob's profile
+  photo: photo-1.jpg
+  upload: photo-2.jpg
 called: { app: the app, orders: the order service, api: the API, p1: users }
 crowds: { p1..p10: [a user, users] }
 story:
@@ -44,7 +50,6 @@ story:
   asks write: ""
   answered read: "{client} {loads|load} profile data"
   alice answered read: Alice sees the {key}
-  carol answered read: Carol sees the {key}
   answered write: Bob edits his profile
   stale-read: "{by} {gets|get} stale data"
 panels:
@@ -115,64 +120,84 @@ panels:
         value: { text: timed out, when: measure unknown >= 1, tint: bad }
         tint: bad
       - { label: the bill, amount: cost, unit: usd, max: 800 }
-  views:
-    kind: gauges
-    title: bytes sent for each view
+  # Alice's first read is of the profile, and all later ones are of a photo.
+  visit:
+    kind: path
+    title: Alice's second visit
+    boxes:
+      - name: app
+        node: alice
+        lines:
+          - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
+            - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
+            - { text: shows profile, when: alice.read#1 ok }
+            - { text: has profile, tint: old }
+          - - { text: shows photo-2.jpg, when: api has profile=upload and alice.read#2 ok }
+            - { text: shows photo-1.jpg, when: alice.read#2 ok }
+            - { text: has photo-1.jpg, tint: old }
+      - name: API
+        node: api
+        lines:
+          - [{ text: new profile, when: bob ok, tint: lit }, same profile]
+          - [{ text: photo-2.jpg, when: api has profile=upload, tint: lit }, photo-1.jpg]
+    arrows:
+      - - from: API
+          to: app
+          label:
+            - { text: "profile: 352 kB", when: ever (delivered reply like "200" to alice and not alice.read#2 invoked) }
+            - {
+                text: "profile: no change",
+                when: ever (delivered reply like "304" to alice and not alice.read#2 invoked),
+              }
+      - - from: API
+          to: app
+          label:
+            - { text: "photo: 352 kB", when: ever (delivered reply like "200" to alice and alice.read#2 invoked) }
+            - { text: 12 × no change, when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
+            - { text: "photo: no change", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
     gauges:
-      - label: { text: 1. profile, when: knob who=alice }
-        amount: { bytes: "delivered reply alice#1 to alice" }
-        value: { text: not yet, when: not alice.read#1 ok, tint: old, anyRun: true }
+      - label: you pay for
+        amount: { bytes: delivered reply to alice }
         unit: bytes
-        max: 353000
-      - label: { text: 2. photo, when: knob who=alice }
-        amount: { bytes: "delivered reply alice#2 to alice" }
-        value: { text: not yet, when: not alice.read#2 ok, tint: old, anyRun: true }
+        tint: magenta
+        max: [{ of: 15000, when: measure bytes of api <= 15000 }, 705000]
+  # Written by hand, because fog would hide the gauge.
+  visit-in-fog:
+    kind: path
+    title: Alice's second visit
+    boxes:
+      - name: app
+        node: alice
+        lines:
+          - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
+            - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
+            - { text: shows profile, when: alice.read#1 ok }
+            - { text: has profile, tint: old }
+          - - { text: shows photo-2.jpg, when: api has profile=upload and alice.read#2 ok }
+            - { text: shows photo-1.jpg, when: alice.read#2 ok }
+            - { text: has photo-1.jpg, tint: old }
+      - { name: API, node: api, lines: ["{fog}", "{fog}"] }
+    arrows:
+      - - from: API
+          to: app
+          label:
+            - { text: "profile: 352 kB", when: ever (delivered reply like "200" to alice and not alice.read#2 invoked) }
+            - {
+                text: "profile: no change",
+                when: ever (delivered reply like "304" to alice and not alice.read#2 invoked),
+              }
+      - - from: API
+          to: app
+          label:
+            - { text: "photo: 352 kB", when: ever (delivered reply like "200" to alice and alice.read#2 invoked) }
+            - { text: 12 × no change, when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
+            - { text: "photo: no change", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
+    gauges:
+      - label: you pay for
+        amount: { bytes: delivered reply to alice }
         unit: bytes
-        max: 353000
-      - label: { text: 3. photo, when: knob who=alice }
-        amount: { bytes: "delivered reply alice#3 to alice" }
-        value: { text: not yet, when: not alice.read#3 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 4. profile, when: knob who=alice }
-        amount: { bytes: "delivered reply alice#4 to alice" }
-        value: { text: not yet, when: not alice.read#4 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 5. profile, when: knob who=alice }
-        amount: { bytes: "delivered reply alice#5 to alice" }
-        value: { text: not yet, when: not alice.read#5 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 1. Alice, when: knob who=two }
-        amount: { bytes: "delivered reply alice#1 to alice" }
-        value: { text: not yet, when: not alice.read#1 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 2. Carol, when: knob who=two }
-        amount: { bytes: "delivered reply carol#1 to carol" }
-        value: { text: not yet, when: not carol.read#1 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 3. Alice, when: knob who=two }
-        amount: { bytes: "delivered reply alice#2 to alice" }
-        value: { text: not yet, when: not alice.read#2 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 4. Alice, when: knob who=two }
-        amount: { bytes: "delivered reply alice#3 to alice" }
-        value: { text: not yet, when: not alice.read#3 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: 5. Carol, when: knob who=two }
-        amount: { bytes: "delivered reply carol#2 to carol" }
-        value: { text: not yet, when: not carol.read#2 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: all views, when: alice.read#6 invoked or (knob who=two and alice.read#4 invoked) }
-        amount: { bytes: "delivered reply to alice,carol" }
-        unit: bytes
-      - { label: { text: CPU time, when: knob who=two }, amount: fact cpu of api, unit: ms, max: 32, tint: lit }
+        tint: magenta
+        max: [{ of: 15000, when: measure bytes of api <= 15000 }, 705000]
   zones:
     kind: gauges
     title: the month's bill
@@ -205,14 +230,13 @@ knobs:
   who:
     label: who asks
     values:
-      app: { label: an app on the Internet, without: [orders, alice, carol, bob, p1..p10] }
+      app: { label: an app on the Internet, without: [orders, alice, bob, p1..p10] }
       pair:
         label: a service in the next zone
         zones: { zone A: [orders], zone B: [api] }
-        without: [app, alice, carol, bob, p1..p10]
-      alice: { label: Alice's app, without: [app, orders, carol, p1..p10] }
-      two: { label: Alice's and Carol's apps, without: [app, orders, p1..p10] }
-      comments: { label: ten users, without: [app, orders, alice, carol, bob] }
+        without: [app, alice, bob, p1..p10]
+      alice: { label: Alice's app, without: [app, orders, p1..p10] }
+      comments: { label: ten users, without: [app, orders, alice, bob] }
   fields:
     key: c
     label: fields
@@ -228,6 +252,11 @@ knobs:
     values:
       "no": { label: "no" }
       each: { label: every time, set: { asker.gzip: true } }
+  keep:
+    label: keep what is compressed
+    values:
+      "no": {}
+      "yes": { set: { api.keepEncoded: true } }
   format:
     key: f
     label: format
@@ -330,97 +359,63 @@ goals:
       - { knobs: { fields: face }, because: "Every field is used, but JSON takes more bytes." }
       - { knobs: { fields: name }, because: "Names alone cost next to nothing, but now the pictures are missing." }
   - id: ask-or-trust
-    say: Send no byte in vain
-    why: You trusted the photo, and downloaded the profile again only after an edit.
+    say: Show Bob's page cheaply
+    why: The profile can change, so you ask. The file photo-1.jpg cannot, so your copy is good for ever.
     you: alice
     knobs: { who: alice }
-    start: read(alice profile)@10 read(alice photo)@100 read(alice photo)@200 read(alice profile)@300 read(alice profile)@500
-    picture: views
+    start: read(alice profile)@300
+    picture: visit-in-fog
     knows:
-      Alice opens: the {key}
+      you need: "{key}"
       your copy: "{copy}"
     choices:
       fetch: download it
-      revalidate: download it only if it has changed
-      use-copy: show your copy, without asking
+      use-copy: show your copy
+      revalidate: download it if it has changed
     cases:
-      - { say: nothing changes, untilMs: 600 }
-      - { say: Bob edits before the last view, do: write(bob profile)@400, untilMs: 600 }
+      - { say: Bob has changed nothing, do: read(alice photo)@400, untilMs: 500 }
+      - { say: Bob has a new photo, do: write(bob profile upload)@200 read(alice upload)@400, untilMs: 500 }
+      - say: Alice reads 12 comments
+        do: >-
+          read(alice photo)@400 read(alice photo)@450 read(alice photo)@500 read(alice photo)@550
+          read(alice photo)@600 read(alice photo)@650 read(alice photo)@700 read(alice photo)@750
+          read(alice photo)@800 read(alice photo)@850 read(alice photo)@900 read(alice photo)@950
+        untilMs: 1050
+    passed:
+      - { text: Alice sees the new photo, when: bob ok, truth: alice.read#2 ok and not see stale-read }
+      - { text: Up to date for 0 kB, when: measure fact calls of alice = 0 }
+      - { text: Up to date for 1 kB, when: measure fact calls of alice = 1 }
+      - { text: Up to date for 2 kB, truth: measure fact calls of alice = 2 }
     steps:
-      - say: no view is outdated
+      - say: nothing is out of date
         when: not see stale-read
+        harm: { text: Alice sees an old profile, truth: bob ok and see stale-read by alice }
+      - say: at most 5 kB if unchanged
+        when: bob ok or measure bytes of api <= 5000
+        harm:
+          - { text: A needless download, when: measure bytes of api >= 352000 }
+          - { text: 12 needless requests, truth: measure fact calls of alice >= 12 }
         because:
-          text: Nobody tells an app of an edit, so you showed Bob's old profile.
-          truth: bob ok and see stale-read by alice
-      - say: no needless download
-        when: measure bytes of api <= 750000 or (bob ok and measure bytes of api <= 1100000)
-        because:
-          text: You downloaded what you already had, at 351 kB each time.
-          truth: measure bytes of api >= 1050000
-      - say: at most 4 requests
-        when: alice.read#5 ok and measure fact calls of alice <= 4
-        because:
-          text: The photo cannot change, and even a "no" costs 1 kB of headers.
-          truth: measure fact calls of alice = 5
+          - when: measure bytes of api >= 352000
+            text: The API sent the very bytes that were in your cache, and every one of them is billed.
+          - text: You asked about photo-1.jpg at every comment. But that file never changes, because a new photo gets a new name.
+            truth: measure fact calls of alice >= 12
+    lost:
+      - when: see stale-read
+        because: Bob has a new photo, but your copy of his profile still names the old one. Nobody tells an app of an edit.
+        truth: bob ok and see stale-read by alice
     tips:
-      - Which of your two copies can be out of date?
-      - A question costs 1 kB, and a download 351 kB. Trusting your copy is free, but it may be wrong.
-      - Show your copy of the photo. Download the profile only if it has changed.
-    solution: choose(use-copy) choose(revalidate)
+      - Bob uploads a photo. Which of your two copies is now wrong?
+      - Even the answer "not changed" costs 1 kB. Can photo-1.jpg ever change?
+      - Ask whether the profile has changed. Show your copy of the photo.
+    solution: choose(revalidate) choose(use-copy)
     wrong:
       - do: choose(use-copy) choose(use-copy)
-        because: Nobody tells an app of an edit, so you showed Bob's old profile.
+        because: Nobody tells an app of an edit.
         truth: see stale-read by alice
-  - id: compress-once
-    say: Cheap and fresh
-    why: You compressed each version once, and sent it only to apps that lacked it.
-    you: api
-    knobs: { who: two }
-    start: >-
-      read(alice profile)@10 read(carol profile)@100 read(alice profile)@200
-      write(bob profile)@300 read(alice profile)@400 read(carol profile)@500
-    picture: views
-    knows:
-      the profile is at: "{version}"
-      this app's ETag: ["{tag}", "none: it has no copy"]
-      you have kept: ["{kept}, compressed", nothing]
-    choices:
-      send: send it uncompressed
-      compress: compress it, send it and keep it
-      send-kept: send what you have kept
-      not-modified: answer "not modified"
-    cases: [{ say: Bob edits once, untilMs: 600 }]
-    steps:
-      - say: no view is outdated
-        when: not see stale-read
-        because:
-          text: The profile was at v1, but you left an app with v0.
-          truth: bob ok and see stale-read
-      - say: at most 500 kB
-        when: measure ok of alice,carol = 5 and measure bytes of api <= 500000
-        because:
-          - when: measure bytes of api >= 700000
-            text: An uncompressed profile takes three times the bytes.
-            truth: ever (api shows step=send)
-          - text: You sent Alice a version that she already had.
-            truth: measure ok of alice,carol = 5 and not ever (api shows step=send or api shows step=not-modified)
-      - say: at most 15 ms of CPU
-        when: measure fact cpu of api <= 15
-        because:
-          text: You compressed a version that you had already compressed and kept.
-          truth: measure fact cpu of api >= 16
-    tips:
-      - Does this app need any bytes at all? If so, do you have them ready?
-      - Compare the profile's version first with the app's ETag, and then with what you have kept.
-      - If the ETag is current, answer "not modified". If what you have kept is current, send that. Otherwise compress.
-    solution: choose(compress) choose(send-kept) choose(not-modified) choose(compress) choose(send-kept)
-    wrong:
-      - do: choose(compress) choose(send-kept) choose(not-modified) choose(send-kept) choose(send-kept)
-        because: What you had kept was v0. An edit makes it useless, so compress again.
-        truth: see stale-read by alice
-      - do: choose(compress) choose(compress) choose(not-modified) choose(compress) choose(compress)
-        because: You compressed a version that you had already compressed and kept.
-        truth: measure fact cpu of api >= 24
+      - do: choose(revalidate) choose(revalidate)
+        because: Each question about the photo costs 1 kB, and the answer is always the same.
+        truth: measure fact calls of alice = 13
   - id: big-bill
     say: Run up a bill of $700
     why: Each 20-byte name now arrives in a profile of 351 kB. No test fails, and only the bill shows the waste.
@@ -448,20 +443,15 @@ results:
     outlivesCrash: true
     on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, next-door]
   - { say: Longest wait, wait: app, on: [or-make-it-smaller] }
-  - {
-      say: The API sends,
-      is: "{bytes of api|bytes}",
-      outlivesCrash: true,
-      on: [do-not-send-it-twice, the-same-profile-again],
-    }
+  - { say: The API sends, is: "{bytes of api|bytes}", outlivesCrash: true, on: [do-not-send-it-twice] }
   - say: CPU time
     is: [{ text: count was reset, when: api is up and ever (api is down and did crash) }, "{fact cpu of api|ms}"]
-    on: [send-less, the-same-profile-again]
+    on: [send-less]
   - {
       say: Stale views,
-      is: [{ text: "{stale-reads} of {ok of alice,carol}", when: "alice,carol ok" }, none loaded],
+      is: [{ text: "{stale-reads} of {ok of alice}", when: alice ok }, none loaded],
       outlivesCrash: true,
-      on: [do-not-send-it-twice, the-same-profile-again],
+      on: [do-not-send-it-twice],
     }
   - say: Views loaded
     served: clients.read
@@ -477,11 +467,16 @@ whatIf:
       change: format=json gzip=each
       why: JSON spells the picture out as text, which adds a third, and compression takes that out again. The bill is about the same as in binary, but you pay in CPU time.
       truth: measure cost >= 168 and measure cost <= 180 and measure fact cpu of api >= 50
+  or-make-it-smaller:
+    - ask: What if the API keeps what it has compressed?
+      change: keep=yes
+      why: These requests are for only ten profiles, and each is now compressed once. The bill stays low, and the long queue is gone.
+      truth: measure cost <= 268 and measure latency max <= 50
   do-not-send-it-twice:
-    - ask: What if Bob edits the profile all the time?
-      change: write(bob profile)@250
-      why: An ETag saves bytes only while the profile stays the same. Now it changes between any two views, so the API has to send it every time.
-      truth: measure bytes of api >= 1400000 and measure stale-reads = 0
+    - ask: What if Bob has edited his profile?
+      change: write(bob profile)@100
+      why: An ETag saves bytes only while the profile stays the same. After any edit, however small, the API sends all of it again.
+      truth: measure bytes of api >= 352000 and measure stale-reads = 0
 
 claims:
   - id: further-views
@@ -491,7 +486,7 @@ claims:
       do: >-
         read(alice profile)@10 read(alice profile)@100 read(alice profile)@200
         read(alice profile)@300 read(alice profile)@400 read(alice profile)@500
-    expect: measure ok of alice = 6 and measure bytes of api >= 357000 and measure bytes of api <= 357100
+    expect: measure ok of alice = 6 and measure bytes of api = 6000
   - id: plain-wait
     say: Without compression, the longest wait is 25 ms.
     run: { untilMs: 400 }
@@ -542,7 +537,7 @@ claims:
 handsOn:
   messages: { request from bob: edit, request: request }
   people:
-    - on: [do-not-send-it-twice, the-same-profile-again]
+    - on: [do-not-send-it-twice]
       keys:
         - { key: r, do: read(alice profile), label: view the profile }
         - { key: w, do: write(bob profile), label: Bob edits it }

@@ -65,7 +65,7 @@ items:
       - say: It rises sixfold
         why: There are six pairs of data centres instead of one, but they share the same calls.
   - id: cheaper-and-fresh
-    page: the-same-profile-again
+    page: do-not-send-it-twice
     explainedIn: remedies
     assumed: Sending the whole profile every time assumes that traffic is free.
     kind: multiple
@@ -102,7 +102,7 @@ items:
       - say: nothing, as it is cached
         why: The browser has asked whether its copy is current, so the server has to answer.
   - id: fresh-and-small
-    page: the-same-profile-again
+    page: do-not-send-it-twice
     assumed: The screen assumed that downloading the same report again costs nothing.
     optional: true
     kind: single

@@ -82,6 +82,9 @@ export const apiClientOptions = defineOptions({
     doc: 'How long the client reuses a cached page without a request; 0 for no cache.',
     whatIf: { label: 'cache TTL', unit: 'ms', zero: 'no cache' },
   }),
+  cached: textListOption({
+    doc: 'The pages that the client has cached when it starts, as they were before any write.',
+  }),
   conditional: booleanOption({
     default: false,
     doc: 'For a cached page, the client asks only whether the page has changed.',
@@ -476,7 +479,7 @@ export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTim
     memory: {
       config,
       open: {},
-      cache: {},
+      cache: Object.fromEntries(config.cached.map(key => [key, { value: null, version: 0, atUs: 0 }])),
       cpuNs: 0,
       calls: 0,
       cacheHits: 0,

@@ -62,6 +62,15 @@ test('a duplicated reply neither stands in for a missing one nor makes room for 
 })
 
 describe('a cached page', () => {
+  test('can be there from the start, and is downloaded only after a write', () => {
+    const lab = shop({ conditional: true, cached: ['page'] })
+    load(lab)
+    lab.ask('bob', 'write', 'page', 'new')
+    lab.run(20)
+    load(lab)
+    expect(replies(lab).map(label => label.slice(0, 3))).toEqual(['304', '200'])
+  })
+
   test('is served stale until it expires', () => {
     const lab = shop({ cacheMs: 1000 })
     load(lab)

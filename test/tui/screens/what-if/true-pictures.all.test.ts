@@ -16,18 +16,12 @@ it.each([
   ['challenges/crashed-or-slow', 'your-turn', 'without(pause(db 3000)@6900) pause(db)@6900', /pager +●.*\n.*alarm +█/],
   ['scaling/queues', 'a-message-that-always-fails', 'crash(queue)@6149 restart(queue)@16149', /taken +none/],
   ['fallacies/backoff', 'jitter', 'crash(api)@556 restart(api)@30556', /Retries past the 9 s deadline: \d+/],
-  [
-    'fallacies/transport-cost',
-    'do-not-send-it-twice',
-    'drop(api>alice#1)@when(sent api>alice#1)',
-    /1\. profile \S+ not yet/,
-  ],
+  ['fallacies/transport-cost', 'do-not-send-it-twice', 'drop(api>alice#1)@when(sent api>alice#1)', /has profile/],
   ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
   ['challenges/releasing-safely', 'canary-deployment', 'crash(n1)@500', /The rollback puts every server on v1/],
   ['failures/crash', 'no-allergy-known', 'read(bob allergy)@3801', /Bob asks n2.*again\?/s],
   ['fallacies/administrator', 'four-owners', 'cut(bank)@171.202 heal(bank)@120171.202', /1 s stands for an hour/],
   ['fallacies/transport-cost', 'or-make-it-smaller', 'hold(api>app#4)@when(sent api>app#4)', /slowest .* timed out/],
-  ['fallacies/transport-cost', 'the-same-profile-again', 'cut(api|carol)@50', /2\. Carol \S+ not yet/],
   [
     'challenges/non-determinism',
     'two-guards',
@@ -61,8 +55,8 @@ it('does not count a dead office among those that know', () => {
 })
 
 it('adds up the cost of more views than the page has', () => {
-  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice profile)@560')).toMatch(
-    /all views.*1\.1 MB/,
+  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice profile)@960')).toMatch(
+    /you pay for.* 2 kB/,
   )
 })
 
