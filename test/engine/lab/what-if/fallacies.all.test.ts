@@ -40,7 +40,7 @@ it.each([
   ['secure stop-the-copies', 'crash(bank)@900', 'Messages refused: 0'],
   ['secure your-turn', 'without(x@0)', 'Tries confirmed: 2 of 2'],
   ['administrator change-without-a-gap', 'crash(bank)@122000', 'Owners finished: 3 of 3'],
-  ['transport-cost do-not-send-it-twice', 'crash(api)@0', 'Stale views: none loaded'],
+  ['transport-cost do-not-send-it-twice', 'crash(alice)@0', 'Stale views: none loaded'],
   ['transport-cost send-less', 'crash(api)@300 restart(api)@310', 'CPU time: count was reset'],
   ['homogeneous at-home', 'crash(tunnel)@3600 restart(tunnel)@3650', 'Packets too big: 9'],
   ['homogeneous version-skew', 'crash(s1)@0', 'Her order: no answer'],

@@ -68,7 +68,7 @@ describe('a cached page', () => {
     lab.ask('bob', 'write', 'page', 'new')
     lab.run(20)
     load(lab)
-    expect(replies(lab).map(label => label.slice(0, 3))).toEqual(['304', '200'])
+    expect(replies(lab).map(label => label.slice(0, 3))).toEqual(['304', '204', '200'])
   })
 
   test('is served stale until it expires', () => {

@@ -56,9 +56,15 @@ describe('a waterfall', () => {
 })
 
 test('a measured gauge keeps a name with a digit in it', () => {
-  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'alice.callsInFlight=5')).toMatch(
-    /1\. profile █+ 352 kB/,
+  const lesson = bundledCourse.lesson('fallacies/transport-cost')
+  const gauges = [{ label: '1. profile', amount: { bytes: 'delivered reply alice#1 to alice' }, unit: 'bytes' }]
+  const panels = { ...lesson.lab.panels, visit: { kind: 'gauges', title: 'bytes', gauges } }
+  const screen = whatIfScreen(
+    { ...lesson, lab: { ...lesson.lab, panels } },
+    'do-not-send-it-twice',
+    'alice.callsInFlight=5',
   )
+  expect(screen).toMatch(/1\. profile █+ 1 kB/)
 })
 
 test('workers that are done are free', () => {
