@@ -37,7 +37,7 @@ const MAX_FIRST_CHOICES = 12
 
 const footerOf = (rows: readonly string[]): string => rows.findLast(row => row.trim() !== '')!.trim()
 
-/** First a learner who takes the first choice until there is a verdict and tries again, and then the page's solution. */
+/** First a learner who always takes the first choice and then tries again, and then the page's solution. */
 const pressesOn = (trial: Trial): readonly Press[] => {
   const presses: Press[] = []
   const press = (key: string): void => {

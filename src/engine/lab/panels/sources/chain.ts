@@ -266,7 +266,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
         height: Math.max(...peers.map(({ tip }) => byId.get(tip)?.height ?? 0)),
       }
       const branches = branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext)
-      if (hasFog) return { title: TITLE, isYours: true, shapes: [{ kind: 'branches', branches, hasFog }] }
+      if (hasFog) return { title: 'have these blocks', isYours: true, shapes: [{ kind: 'branches', branches, hasFog }] }
       const sides = sidesOf(
         peers.map(({ id }) => id),
         run,
