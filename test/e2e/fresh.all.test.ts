@@ -7,7 +7,7 @@ const endAfterMistakes = async (...options) => {
   await terminal.runUntil('Question 1')
   while (!/answers right/.test(terminal.screen())) {
     const before = terminal.screen()
-    terminal.send(/\d (answer|choose a line) /.test(terminal.line(23)) ? '2' : '\r')
+    terminal.send(/pick a (number|line) /.test(terminal.line(23)) ? '2' : '\r')
     await terminal.runUntil(() => terminal.screen() !== before)
   }
   return terminal.screen().replace(/\s+/g, ' ')

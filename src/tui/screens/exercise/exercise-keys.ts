@@ -6,6 +6,7 @@ import { ARROWS, LEFT_RIGHT, stepOf } from '../../widgets/key-names.ts'
 import { ENTER, ESCAPE, idle, LEAVE, SPEED, scrollArticle, TAB } from '../../widgets/screen/common-keys.ts'
 import type { PracticeScreenContext, ScreenContext } from '../../widgets/screen/context.ts'
 import { computed, type KeyTable, OTHER, quietWhile, when, within } from '../../widgets/screen/key-table.ts'
+import { isShortPane } from '../../widgets/screen/layout.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { activityAfterLesson } from '../home/lesson-end.ts'
 import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
@@ -288,7 +289,7 @@ const REPLAY_KEYS: Table<Watching> = [
     judgingSetup.exercise.keys.map(({ key, label }) => ({
       keys: [key],
       label,
-      isMain: () => true,
+      isMain: (_, context) => !isShortPane(context),
       press: addFault,
     })),
   ),

@@ -32,14 +32,15 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
       <Screen {...common} paged={{ text: fullWidthTextOf(state, context), columns: bodyColumnsOf(context.size) }} />
     )
   const hasRun = playback !== null
-  if (isShort) return <Screen {...common} fullWidthLines={drawShortPane(state, context)} />
+  const another = hasRun && state.attempt.verdict.replays.length > 1 ? [ANOTHER_RUN] : []
+  if (isShort) return <Screen {...common} movesUnderStage={another} fullWidthLines={drawShortPane(state, context)} />
   const stage = drawExerciseStage(state, context)
   return (
     <Screen
       {...common}
       {...(mode === 'timeline' && hasRun ? { fullWidthLines: stage } : { stage })}
       screenReaderGetsFullStage
-      movesUnderStage={hasRun ? [...keys, ...(state.attempt.verdict.replays.length > 1 ? [ANOTHER_RUN] : [])] : []}
+      movesUnderStage={hasRun ? [...keys, ...another] : []}
       prose={<Lines lines={verdictLines(state, layout, context.theme)} />}
     />
   )
