@@ -68,7 +68,7 @@ predictions:
     run: { do: a@1000 A@2000 B@2500 c@10200, untilMs: 10500 }
     options:
       - say: Pizza before tacos.
-        why: Bob's message left before Alice's arrived, so no path leads from pizza to tacos.
+        why: Pizza was picked earlier, but Carol could not know of it.
         misconceptions: [earlier-means-known]
         truth: measure fact knew-alice of carol >= 1
       - say: Tacos before pizza.
