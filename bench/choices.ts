@@ -54,7 +54,7 @@ const pressesOn = (trial: Trial): readonly Press[] => {
   for (const key of stepsToGoal(trial, trial.lesson.task.goal)) {
     // A case that has ended like this before waits for no key.
     if (key !== 'enter' || trial.lesson.task.visit.phase === 'case-over') press(key)
-    if (trial.lesson.task.visit.phase === 'case-over') press('enter')
+    while (trial.lesson.task.visit.phase === 'case-over') press('enter')
   }
   return presses
 }

@@ -37,7 +37,7 @@ export interface ChoosingVisit extends Memory {
   readonly passedOver: readonly number[]
 }
 
-/** The learner has decided in this case, and sees how it went before the next one begins. */
+/** The learner sees how a case went before the next one begins. */
 interface CaseOverVisit extends Memory {
   readonly phase: 'case-over'
   readonly caseIndex: number
@@ -113,20 +113,25 @@ export const visitOfTrial = (trial: Trial, earlier?: Visit): Visit => {
 const endingOf = (trial: Trial, caseIndex: number): string =>
   `${trial.results[caseIndex]!.kind} ${resultInWords(trial, caseIndex)}`
 
-/** The cases after `decided` play by themselves, up to the next question or the verdict. */
+/**
+ * The cases after `decided` play by themselves, up to the next question or the verdict. In a dilemma one of them may
+ * fail on the way to a question, and the page then waits, so that the reason can be read.
+ */
 const goOn = (memory: Memory, decided: number, hasWaited: boolean): Turn => {
   const { trial } = memory
-  const visit = visitAt(memory, decided)
-  const end = visit.phase === 'judged' ? visit.casesSeen : trial.caseIndex
-  const passing = [...trial.results.keys()].slice(decided + 1, end)
-  const isVerdict = (index: number): boolean => visit.phase === 'judged' && index === visit.caseIndex
-  const shown = passing.filter(index => isVerdict(index) || memory.endings[index] !== endingOf(trial, index))
+  const next = visitAt(memory, decided)
+  const isNew = (index: number): boolean => memory.endings[index] !== endingOf(trial, index)
+  const ahead = [...trial.results.keys()].slice(decided + 1, next.phase === 'judged' ? next.casesSeen : trial.caseIndex)
+  const failed = ahead.find(
+    index => next.phase === 'choosing' && trial.results[index]!.kind === 'failed' && isNew(index),
+  )
+  const passing = ahead.filter(index => index <= (failed ?? index))
+  const shown = passing.filter(index => isNew(index) || (next.phase === 'judged' && index === next.caseIndex))
+  const scenes = shown.map(caseIndex => ({ caseIndex, fromUs: setupEndUsOf(trial.lab) }))
   const endings = { ...memory.endings, ...Object.fromEntries(passing.map(index => [index, endingOf(trial, index)])) }
+  if (failed !== undefined) return { visit: { ...memory, endings, phase: 'case-over', caseIndex: failed }, scenes }
   const passedOver = hasWaited ? passing : [decided, ...passing]
-  return {
-    visit: { ...visit, endings, ...(visit.phase === 'choosing' && { passedOver }) },
-    scenes: shown.map(caseIndex => ({ caseIndex, fromUs: setupEndUsOf(trial.lab) })),
-  }
+  return { visit: { ...next, endings, ...(next.phase === 'choosing' && { passedOver }) }, scenes }
 }
 
 export const turnAfterChoice = (before: ChoosingVisit, choice: string): Turn => {
@@ -172,9 +177,7 @@ export const keysOfRoutines = (trials: readonly Trial[]): readonly KeyOfRoutine[
       if (visit.phase !== 'choosing') break
       keys.push({ key: `${numberedChoicesOf(visit.trial).find(one => one.choice === choice)!.digit}`, choice })
       visit = turnAfterChoice(visit, choice).visit
-      if (visit.phase !== 'case-over') continue
-      keys.push({ key: 'enter' })
-      visit = turnAfterCase(visit).visit
+      for (; visit.phase === 'case-over'; visit = turnAfterCase(visit).visit) keys.push({ key: 'enter' })
     }
   }
   return keys

@@ -18,7 +18,7 @@ const withTheme = (trial, options) => {
 /** Lets everything play after each key, as a patient learner would. */
 const played = (trial, keys) => keys.split(' ').reduce((each, key) => each.press(key).play(), trial)
 const routineOf = trial => trial.lesson.task.visit.trial.routine.map(({ choice }) => choice)
-const WORDED_LAB = WORKER_LAB.replace('because: The ack came before', 'harm: No email, because: The ack came before')
+const WORDED_LAB = WORKER_LAB.replace('mail >= 1,', 'mail >= 1, harm: No email,')
   .replace('when: not see duplicate-applied }', 'when: not see duplicate-applied, harm: Two emails }')
   .replace('    why: The mail server', '    passed: One email\n    why: The mail server')
 const openWorded = (size, lab = WORDED_LAB) => openWorker('one-email', size, lab)
@@ -127,7 +127,7 @@ describe('a machine that the learner operates', () => {
 
   it('goes back to the decision that did the harm, marks it, and hides the name of the case again', () => {
     const trial = played(openWorded(), '1 enter enter')
-    expect(screenOf(trial)).toMatch(/▸ case 1.*\? case 2.*You tried 1.*1 send the email \(last try\)/s)
+    expect(screenOf(trial)).toMatch(/▸ case 1.*\? case 2.*You tried 1.*1 send the email \(you tried this\)/s)
     expect(screenOf(trial)).not.toContain('a crash after')
   })
 
@@ -182,6 +182,13 @@ describe('a machine that the learner operates', () => {
     const trial = played(openWorker('no-key'), '2 1 enter')
     expect(screenOf(trial)).toMatch(/✓ 1 no crash.*▸ case 2.*\? case 3/)
     expect(screenOf(trial)).toMatch(/↻ note the message.*† you crash.*done +nothing.*disk +hello is done.*4 skip/s)
+  })
+
+  it('waits at a case of a dilemma that fails on the way to the next question', () => {
+    const trial = played(openWorker('no-key'), '1 2 enter')
+    expect(trial.words).toContain('The email went out twice.')
+    expect(screenOf(trial)).toMatch(/✗ 2 a crash after one step.*enter next case/s)
+    expect(screenOf(played(trial, 'enter'))).toMatch(/▸ case 3.*4 skip/s)
   })
 
   it('treats the first side of a dilemma as any failure, and names both choices once the other is met', () => {

@@ -32,7 +32,7 @@ export const numberedControls = (state: RoutineState): readonly NumberedControl[
   return choices.map(({ digit, choice }, index) => ({
     key: `${digit}${hasNumericOption(labels) ? ')' : ''}`,
     text: line(labels[index]!),
-    ...(choice === lastChoiceOf(visit) && { note: 'last try' }),
+    ...(choice === lastChoiceOf(visit) && { note: 'you tried this' }),
   }))
 }
 
