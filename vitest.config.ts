@@ -11,9 +11,6 @@ const ALL = ['test/**/*.all.test.{ts,tsx}']
 /** These do one thing a million times. V8 makes that much faster in a process that has done nothing else. */
 const ALONE = ['test/**/*.alone.test.{ts,tsx}']
 
-/** These go through the whole course or start the program. If one of them began last, all other cores would wait for it. */
-const LONG = ['test/**/*.long.test.{ts,tsx}']
-
 /** Any other file that takes more than about a second. */
 const SLOW = ['test/**/*.slow.test.{ts,tsx}']
 
@@ -55,12 +52,11 @@ export default defineConfig({
     projects: [
       project({ name: 'all', include: ALL, ...SHARING }),
       project({ name: 'alone', include: ALONE, execArgv: YOUNG_GENERATION }),
-      project({ name: 'long', include: LONG, ...SHARING }),
       project({ name: 'slow', include: SLOW, ...SHARING }),
       project({
         name: 'quick',
         include: ['test/**/*.test.{ts,tsx}'],
-        exclude: [...ALL, ...ALONE, ...LONG, ...SLOW],
+        exclude: [...ALL, ...ALONE, ...SLOW],
         ...SHARING,
       }),
     ],

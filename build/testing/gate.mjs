@@ -104,7 +104,7 @@ const all = (text = '1/1') => {
 const PLANS = {
   changed: async () => [[build, types], ...(await changed())],
   quick: () => [[build], [types, lint(), quick()]],
-  slow: () => [[build], [spelling, deadCode, slow('--project=alone', '--project=long', '--project=slow')]],
+  slow: () => [[build], [spelling, deadCode, slow('--project=alone', '--project=slow')]],
   all: part => [[build], ...all(part)],
 }
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path/posix'
 
 /** The suffixes of `vitest.config.ts`, from the kind that takes longest. */
-const SLOW_KINDS = ['long', 'all', 'alone', 'slow']
+const SLOW_KINDS = ['all', 'alone', 'slow']
 
 /** @type {(folder: string) => string[]} */
 export const testsUnder = folder =>
@@ -17,7 +17,7 @@ export const kindOf = test => SLOW_KINDS.find(kind => test.includes(`.${kind}.te
 export const isQuick = test => kindOf(test) === 'quick'
 
 /**
- * Deals the slow files out kind by kind, so that each part gets its share of the long ones. Parts count from 1.
+ * Deals the slow files out kind by kind, so that each part gets its share of the longest. Parts count from 1.
  *
  * @type {(part: number, partCount: number) => string[]}
  */

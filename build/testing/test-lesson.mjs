@@ -17,13 +17,13 @@ const hasProtocols = existsSync(protocols) && readFileSync(protocols, 'utf8').in
 
 /** The tests to run, by their file and a part of their title or their group's title. Every row must match a test. */
 const CHECKS = [
-  { file: 'test/course/lessons.long.test.ts', title: lessonId },
-  { file: 'test/course/lessons.long.test.ts', title: 'the course' },
+  { file: 'test/course/lessons.slow.test.ts', title: lessonId },
+  { file: 'test/course/lessons.slow.test.ts', title: 'the course' },
   { file: 'test/course/every-lesson.test.ts', title: lessonId },
   ...(isReleased ? [{ file: 'test/compatibility/inventory.slow.test.ts', title: lessonId }] : []),
   { file: 'test/course/ideas/knowledge.test.ts', title: 'the bundled course' },
   { file: 'test/tui/screens/progress/progress-screen.test.ts', title: 'at 80x24, every idea' },
-  { file: 'test/engine/lab/what-if/questions.long.test.ts', title: lessonId },
+  { file: 'test/engine/lab/what-if/questions.slow.test.ts', title: lessonId },
   { file: 'test/course/four-keys.slow.test.ts', title: 'no page offers a capital' },
   { file: 'test/course/four-keys.slow.test.ts', title: 'no page or tip asks for an enter' },
   { file: 'test/course/four-keys.slow.test.ts', title: 'a last tip says which' },
@@ -37,7 +37,7 @@ const CHECKS = [
   { file: 'test/course/quiz/round.slow.test.ts', title: 'is named by every question' },
   { file: 'test/course/takeaways/coverage.test.ts', title: 'is run, or is a picture' },
   ...(hasProtocols ? [{ file: 'test/course/takeaways/protocols.slow.test.ts', title: lessonId }] : []),
-  { file: 'test/tui/screens/lesson/played/played.long.test.ts', title: lessonId },
+  { file: 'test/tui/screens/lesson/played/played.slow.test.ts', title: lessonId },
   { file: 'test/course/story-sentences.slow.test.ts', title: lessonId },
   { file: 'test/tui/screens/lesson/more.test.ts', title: 'every "More" fits' },
 ]

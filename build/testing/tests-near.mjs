@@ -1,7 +1,7 @@
 // Nearly every test of a screen imports the whole app, so following all imports would select most of the suite.
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path/posix'
-import { isQuick, kindOf, testsUnder } from './test-files.mjs'
+import { isQuick, testsUnder } from './test-files.mjs'
 
 /** The course and the code that compiles it. Tests read the result from dist/, so no import leads to these. */
 const COURSE_SOURCES = /^(lessons|src\/(engine|files|design|incidents|course))\//
@@ -14,7 +14,7 @@ const importsOf = test =>
 const testsOfFolder = folder => {
   const tests = testsUnder(folder)
   if (tests.length === 0) return testsOfFolder(dirname(folder))
-  return tests.filter(test => isQuick(test) || (dirname(test) === folder && kindOf(test) !== 'long'))
+  return tests.filter(test => isQuick(test) || dirname(test) === folder)
 }
 
 /** @type {(file: string) => string[]} */
@@ -23,7 +23,7 @@ const testsByPlace = file => {
   if (file.startsWith('test/support/')) return testsOfFolder('test')
   if (/^(src|test|bin|build)\//.test(file)) return testsOfFolder(dirname(file.replace(/^(src\/|test\/)?/, 'test/')))
   if (file.startsWith('lessons/exercises/'))
-    return [...testsUnder('test/exercise').filter(isQuick), 'test/exercise/exercises.long.test.ts']
+    return [...testsUnder('test/exercise').filter(isQuick), 'test/exercise/exercises.slow.test.ts']
   if (file.startsWith('lessons/'))
     return ['test/course', 'test/design/briefs', 'test/tui/screens/lesson', 'test/tui/screens/quiz']
       .flatMap(testsUnder)

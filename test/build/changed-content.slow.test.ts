@@ -40,18 +40,18 @@ it('a change to a lab is a change to every lesson that builds on it', () => {
 })
 
 it.each([
-  ['base/soft-state', 'shared', 'test/tui/screens/lesson/played/played.long.test.ts'],
-  ['base/soft-state', 'shared', 'test/course/lessons.long.test.ts'],
-  ['base/soft-state', 'shared', 'test/compatibility/stored-data.long.test.ts'],
+  ['base/soft-state', 'shared', 'test/tui/screens/lesson/played/played.slow.test.ts'],
+  ['base/soft-state', 'shared', 'test/course/lessons.slow.test.ts'],
+  ['base/soft-state', 'shared', 'test/compatibility/stored-data.slow.test.ts'],
   ['cap/consistency', 'shared', 'test/course/takeaways/protocols.slow.test.ts'],
   ['scaling/queues', 'own', 'test/course/takeaways/queues.all.test.ts'],
   ['shop/copies', 'own', 'test/course/stories/shop.slow.test.ts'],
   ['cap/cp-or-ap', 'own', 'test/course/hotel.all.test.ts'],
   ['fallacies/secure', 'own', 'test/engine/lab/what-if/fallacies.all.test.ts'],
   ['essentials', 'shared', 'test/tui/screens/route/panel.all.test.ts'],
-  ['cart', 'shared', 'test/exercise/exercises.long.test.ts'],
+  ['cart', 'shared', 'test/exercise/exercises.slow.test.ts'],
   ['cart', 'shared', 'test/exercise/python/exercises.slow.test.ts'],
-  ['raft-kv', 'own', 'test/exercise/raft/raft.long.test.ts'],
+  ['raft-kv', 'own', 'test/exercise/raft/raft.slow.test.ts'],
   ['opening-night', 'own', 'test/design/briefs/opening-night.slow.test.ts'],
 ])('the tests of %s have among their %s files %s', (id, kind, file) => {
   expect(testsOfContent([id])[kind]).toContain(file)

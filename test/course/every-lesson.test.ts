@@ -4,7 +4,7 @@ import { goalIdsInUse, predictionIdsInUse } from '../../src/course/lesson/tasks-
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 
-// Proving a lesson takes many runs, so that is left to `lessons.long.test.ts` and `played.long.test.ts`.
+// Proving a lesson takes many runs, so that is left to `lessons.slow.test.ts` and `played.slow.test.ts`.
 
 it.each(lessonsAndChapters(bundledCourse.index))('$id opens on its first page', ({ id }) => {
   expect(new Trial(bundledCourse).openLesson(id).rows.join('\n')).toContain(bundledCourse.lesson(id).pages[0].title)

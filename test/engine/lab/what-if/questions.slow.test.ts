@@ -11,7 +11,7 @@ import { problemsOnOtherSeeds } from './other-seeds.ts'
 
 const idsForOtherSeeds = sample(sampled.labs(lessonIds), 2)
 
-// `lessons.long` plays every question on its own seed, as a part of `lesson check`.
+// `lessons.slow` plays every question on its own seed, as a part of `lesson check`.
 it.each(sampled.labs(lessonIds))('the questions of %s are short, have results and need no luck', id => {
   const lesson = bundledCourse.lesson(id)
   const pages = pagesWithStory(lesson, resolveLabWithBuiltIns(lesson.lab))
