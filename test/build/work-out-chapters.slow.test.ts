@@ -47,5 +47,5 @@ it('the notes on a chapter are the same from what was worked out as from a simul
   writeFileSync(file, text.replaceAll('"answer":"', '$&Stored. ').replaceAll('"keys":[', '$&"stored",'))
   const tampered = `${notes(1)}`
   expect(tampered).toContain('Stored.')
-  expect(tampered).toContain('ress stored')
+  expect(tampered).toMatch(/press stored/i)
 })

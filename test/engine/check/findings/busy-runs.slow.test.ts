@@ -173,9 +173,9 @@ describe('a write that is older than a hundred others and two settling times', (
   })
 })
 
-test("a key's first write is kept even if it arrives long after its client gave up", () => {
+test("a key's first write is kept even if it arrives long after it was refused", () => {
   const play = new Play(unackedButKeptDetector)
   const late = play.invoke(0, 'alice', 'write', 1)
-  play.complete(100, late, 'unknown').tick(2000).applied(3000, 'n1', late, null, 1)
+  play.complete(100, late, 'fail').tick(2000).applied(3000, 'n1', late, null, 1)
   expect(play.end(5000).found).toMatchObject([{ ops: [late] }])
 })
