@@ -1,17 +1,20 @@
-import type { ExplainState } from '../screens/explain/explain-state.ts'
-import type { ScreenTransition } from '../widgets/screen/transition.ts'
+import { pagesOfRoute } from '../../course/route/route.ts'
+import type { ExplainTransition } from '../screens/explain/explain-keys.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
 import { type AppModel, popScreen } from './model.ts'
+import { effectToOpenRoutePage } from './open-route.ts'
 import { leaveStop } from './route-transitions.ts'
 
-/** A route goes on whether the learner has answered its cards or declined them. */
 export const applyExplainTransition = (
   model: AppModel,
-  transition: ScreenTransition<ExplainState>,
+  { turn, ...transition }: ExplainTransition,
 ): AppUpdateResult => {
   const { stop } = transition.state
-  return stop && transition.leaves
-    ? leaveStop(popScreen(model), stop.route, stop.lesson)
-    : applyScreenTransition(model, transition)
+  if (stop && turn === 'back') {
+    const page = pagesOfRoute(stop.route).findLast(({ lesson }) => lesson === stop.lesson)!
+    return [popScreen(model), [effectToOpenRoutePage(stop.route, page)]]
+  }
+  const goesOn = stop && transition.leaves && turn !== 'off-route'
+  return goesOn ? leaveStop(popScreen(model), stop.route, stop.lesson) : applyScreenTransition(model, transition)
 }

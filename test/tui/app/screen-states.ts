@@ -5,6 +5,7 @@ import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evalua
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { pushScreen, withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { openOwnDesign } from '../../../src/tui/app/open.ts'
+import { explaining } from '../../../src/tui/screens/explain/explain-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { playToStop } from '../screens/experiment/transcript.ts'
 import { solution } from '../screens/incident/solution.ts'
@@ -99,6 +100,11 @@ const screen = one => withModel(model => pushScreen(model, one))
 const overview = part =>
   screen({ kind: 'route-overview', state: { route, part, stop: route.stops.find(({ ask }) => ask) } })
 const card = trial => trial.openPage('cap/misconceptions', 'to-remember').press('x')
+const stopCard = trial => {
+  const { lesson } = route.stops[0]
+  const state = explaining(bundledCourse.lesson(lesson).cards.slice(0, 1), { route, lesson })
+  return screen({ kind: 'explain', state })(trial)
+}
 const mistaken = then(quiz, '1 enter enter 1 enter enter 1 enter enter 1 escape')
 const round = trial => {
   mistaken(trial).press('escape escape')
@@ -200,6 +206,8 @@ export const SCREEN_STATES = {
   "a route's steps": choose(`route ${route.id}`),
   'a card': card,
   "a card's points": trial => card(trial).press('a enter'),
+  "a route's card": stopCard,
+  "the points of a route's card": trial => stopCard(trial).press('enter'),
   'a follow-up': trial => card(trial).press('enter > enter'),
   "a route's summary": overview('summary'),
   "a route's end": screen({ kind: 'route-end', route: route.id, highlighted: '' }),

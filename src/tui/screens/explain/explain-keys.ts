@@ -1,10 +1,16 @@
 import { DIGITS } from '../../widgets/key-names.ts'
-import { chooseHint, ENTER, idle, LEAVE, leave, SKIP } from '../../widgets/screen/common-keys.ts'
-import { byMode, type KeyTable } from '../../widgets/screen/key-table.ts'
+import { BACK_FROM_FIELD_KEY } from '../../widgets/prose/text-field.ts'
+import { BACKSPACE, chooseHint, ENTER, idle, LEAVE, leave, SKIP } from '../../widgets/screen/common-keys.ts'
+import { byMode, type KeyTable, when } from '../../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { atNextFollowUp, canSkip, type ExplainState, explaining, isTicking } from './explain-state.ts'
 
-type Table = KeyTable<ExplainState>
+export interface ExplainTransition extends ScreenTransition<ExplainState> {
+  /** At a stop of a route, leaving the screen goes on with the route, unless this says otherwise. */
+  readonly turn?: 'back' | 'off-route'
+}
+
+type Table = KeyTable<ExplainState, ExplainTransition>
 
 /** It is no letter, because the learner may still be typing. */
 const FOLLOW_UP_KEY = '>'
@@ -20,7 +26,13 @@ const ANSWERING_KEYS: Table = [
     footer: ({ followUp }) => (followUp === null ? 'show the points' : 'show an answer'),
     press: state => ({ state: { ...state, phase: 'comparing' } }),
   },
-  { ...SKIP, label: 'skip this card', when: canSkip, footer: { label: 'another card', isLast: true }, press: goOn },
+  {
+    ...SKIP,
+    label: 'skip this card',
+    when: canSkip,
+    footer: ({ cards }) => ({ label: cards.length > 1 ? 'another card' : 'skip it', isLast: true }),
+    press: goOn,
+  },
 ]
 
 const tick = (state: ExplainState, digit: number): ExplainState => ({
@@ -55,7 +67,22 @@ const COMPARING_KEYS: Table = [
   idle('Press enter to go on.'),
 ]
 
+const STOP_KEYS: Table = [
+  {
+    ...BACKSPACE,
+    keys: ['backspace', BACK_FROM_FIELD_KEY],
+    when: ({ phase }, _, key) => (phase === 'answering') === (key === BACK_FROM_FIELD_KEY),
+    footer: ({ phase }) => phase === 'answering' && { label: 'previous page', short: 'back' },
+    press: state => ({ state, turn: 'back' }),
+  },
+  {
+    ...LEAVE,
+    footer: { label: 'leave route', short: 'leave' },
+    press: state => ({ ...leave(state), turn: 'off-route' }),
+  },
+]
+
 export const EXPLAIN_KEYS: Table = [
   byMode(({ phase }: ExplainState) => phase, { answering: ANSWERING_KEYS, comparing: COMPARING_KEYS }),
-  { ...LEAVE, footer: 'not now' },
+  when(({ stop }) => stop, STOP_KEYS, [{ ...LEAVE, footer: 'not now' }]),
 ]

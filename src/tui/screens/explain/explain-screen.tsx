@@ -6,7 +6,7 @@ import { bindKeys } from '../../widgets/screen/key-table.ts'
 import { bodySizeOf } from '../../widgets/screen/layout.ts'
 import { type PagedView, pagedViewOf } from '../../widgets/screen/pager.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
-import { EXPLAIN_KEYS } from './explain-keys.ts'
+import { EXPLAIN_KEYS, type ExplainTransition } from './explain-keys.ts'
 import { canSkip, type ExplainState, isTicking } from './explain-state.ts'
 import { explainWordsOf } from './explain-words.ts'
 
@@ -22,7 +22,7 @@ const viewOf = (state: ExplainState, context: ScreenContext): PagedView => {
   return pagedViewOf({ id: idOf(state) }, explainWordsOf(state, context), room, context.theme)
 }
 
-export const explainDefinition: Define<ExplainState> = (state, context) => ({
+export const explainDefinition: Define<ExplainState, ExplainTransition> = (state, context) => ({
   keys: () => bindKeys(EXPLAIN_KEYS, state, context),
   field: () =>
     state.phase === 'answering'

@@ -31,4 +31,5 @@ export const atNextFollowUp = (state: ExplainState): ExplainState | null => {
 }
 
 /** Once the learner is typing, every character is text. */
-export const canSkip = ({ cards, typed }: ExplainState): boolean => cards.length > 1 && typed === ''
+export const canSkip = ({ cards, stop, typed }: ExplainState): boolean =>
+  (cards.length > 1 || stop !== undefined) && typed === ''

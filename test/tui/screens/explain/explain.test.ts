@@ -127,7 +127,7 @@ describe('a stop of a route', () => {
     return trial
   }
 
-  it.each(['enter enter', 'escape'])('ends with its card, and goes on after %s', keys => {
+  it.each(['enter enter', ']'])('ends with its card, and goes on after %s', keys => {
     const trial = atEndOf(interview)
     const { question } = bundledCourse.lesson(first.lesson).cards.find(({ id }) => id === first.cardIds[0])
     expect(flat(trial)).toContain(question)

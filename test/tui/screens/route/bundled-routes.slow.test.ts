@@ -205,7 +205,7 @@ describe('the question at the end of a chapter', () => {
     const trial = atQuestion().press('a space q u o r u m ? x backspace')
     expect(trial.quit).toBe(false)
     expect(trial.rows.at(-1)).not.toContain('? keys')
-    expect(trial.press('enter').rows.join('\n')).toMatch(/You: a quorum\?\s+I run several nodes/)
+    expect(trial.press('enter').rows.join('\n')).toMatch(/a quorum\? +1 \[ \] \w/)
   })
 
   it('stays on the question if backspace is held, and goes back with the left arrow', () => {
@@ -221,7 +221,7 @@ describe('the question at the end of a chapter', () => {
   })
 
   it('follows every chapter of the interview route', () => {
-    expect(route.stops.filter(({ ask }) => ask === undefined)).toEqual([])
+    expect(route.stops.filter(({ cardIds }) => cardIds === undefined)).toEqual([])
   })
 })
 
