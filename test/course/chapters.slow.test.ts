@@ -52,7 +52,7 @@ describe('a chapter', () => {
     expect(await start({ name: from.lesson, pageIdOrNumber: '2' })).toEqual({ kind: 'route', id: 'tale', from })
     const unused = readTinyStory({ 'routes/tale.yaml': [/ {2}- \{ lesson: shop\/look-back.*\n/, ''] })
     expect(await start({ name: 'shop/look-back' }, unused)).toEqual({ kind: 'lesson', lesson: 'shop/look-back' })
-    expect(text(new Trial(unused).openLesson('shop/look-back').press('enter'))).toContain('Chapter finished')
+    expect(text(new Trial(unused).openLesson('shop/look-back').press('enter'))).toContain('Chapter done')
   })
 
   it('can be run and printed', async () => {

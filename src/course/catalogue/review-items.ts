@@ -9,6 +9,8 @@ import type { ItemSummary } from './course.ts'
 /** A page is named after its first goal, which stays the same when the page is renamed. */
 export const itemIdOfGoal = (goal: string): string => `goal:${goal}`
 
+export const itemIdOfCard = (ideaPath: string): string => `card:${ideaPath}`
+
 /** Enough for two rows of a round's list. The index is read at every start, so it has no more. */
 const MAX_PREVIEW_LENGTH = 140
 

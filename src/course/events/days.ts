@@ -17,3 +17,14 @@ export const dayAt = (timeMs: number, utcOffset = -new Date(timeMs).getTimezoneO
 export const dayOfEvent = ({ at, utcOffset }: Dated): number => dayAt(Date.parse(at), utcOffset)
 
 export const formatDaysAhead = (days: number): string => ['today', 'tomorrow'][days] ?? `in ${days} days`
+
+/** `date` is such as `2027-01-22`. */
+export const dayOfDate = (date: string): number => Date.parse(date) / DAY_MS
+
+export const dateOfDay = (day: number): string => new Date(day * DAY_MS).toISOString().slice(0, 'YYYY-MM-DD'.length)
+
+/** Such as "Fri 22 Jan". `Intl` would take longer to load than the whole home screen. */
+export const formatDate = (day: number): string => {
+  const [weekday, date, month] = new Date(day * DAY_MS).toUTCString().split(/,? /)
+  return `${weekday} ${Number(date)} ${month}`
+}

@@ -19,8 +19,9 @@ export type FailedTry = {
  * - `won`: a page was won after a failed try or a tip, or it can be won by trying one thing after another.
  * - `tried`: a page had a failed try or a tip, and is still open.
  * - `shown`: the last tip has given a page's solution away.
+ * - `explained`: the learner has gone through a card, which the program does not judge.
  */
-const OUTCOMES = ['right', 'guessed', 'wrong', 'won', 'tried', 'shown', 'skipped'] as const
+const OUTCOMES = ['right', 'guessed', 'wrong', 'won', 'tried', 'shown', 'explained', 'skipped'] as const
 
 export type ItemOutcome = (typeof OUTCOMES)[number]
 
@@ -128,7 +129,7 @@ export type NewProgressEvent =
   /** An item of the review has an outcome. A page may get another, as when it is won after a failed try. */
   | {
       readonly kind: 'reviewed'
-      /** As an answer's `lesson`. `item` is a question's id, `goal:ID` for a page, or `generated`. */
+      /** As an answer's `lesson`. `item` is a question's id, `goal:ID`, `card:IDEA` or `generated`. */
       readonly owner: string
       readonly item: string
       readonly outcome: ItemOutcome
@@ -137,6 +138,8 @@ export type NewProgressEvent =
       /** Set if it came back because the learner had once got it wrong, or guessed it. */
       readonly isMistake?: boolean
     }
+  /** The learner wants to know these tracks by `date`, such as `2027-01-22`. Without tracks, it drops the plan. */
+  | { readonly kind: 'plan-made'; readonly tracks: readonly string[]; readonly date: string }
   /** The learner has made a route their plan. Null stands for the whole course. */
   | { readonly kind: 'route-chosen'; readonly route: string | null }
   /** The page that the learner has opened. The latest such event says where to resume. */
@@ -194,6 +197,7 @@ const isCertainty: Check = value => value === 1 || value === 2 || value === 3
 const isBoolean: Check = value => typeof value === 'boolean'
 const isCounts: Check = value => Array.isArray(value) && value.every(isCount)
 const isTexts: Check = value => Array.isArray(value) && value.every(isText)
+const isDate: Check = value => typeof value === 'string' && /^\d{4}-\d\d-\d\d$/.test(value) && Date.parse(value) > 0
 const isTextsByName: Check = value => typeof value === 'object' && value !== null && isTexts(Object.values(value))
 
 const optional =
@@ -270,6 +274,7 @@ const FIELD_CHECKS: ChecksByKind = {
     isPractice: optional(isBoolean),
     isMistake: optional(isBoolean),
   },
+  'plan-made': { tracks: isTexts, date: isDate },
   'route-chosen': { route: value => value === null || isText(value) },
   position: {
     lesson: isText,

@@ -7,10 +7,11 @@ import {
   questionSetOf,
   traitsOf,
 } from '../catalogue/course.ts'
-import { itemIdOfGoal } from '../catalogue/review-items.ts'
+import { itemIdOfCard, itemIdOfGoal } from '../catalogue/review-items.ts'
 import type { AskedAs } from '../events/progress-event.ts'
 import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
 import type { ReviewEvent } from '../learner/progress.ts'
+import type { CardRef } from '../lesson/card.ts'
 import { type IdeaPage, ideaOfQuestionsOn, pathOfIdea, pathsOfIdeas } from '../lesson/ideas.ts'
 import { pseudoLessonIdForGeneratedKind, type QuestionRef } from '../quiz/quiz-topic.ts'
 import { whereAnswerIsExplained, whereQuestionIsTaught } from '../quiz/scores.ts'
@@ -83,6 +84,7 @@ export const ideasOfItem = (
   { owner, item, askedAs }: Pick<ReviewEvent, 'owner' | 'item' | 'askedAs'>,
 ): readonly Idea[] => {
   if (item.startsWith(itemIdOfGoal(''))) return [...(indexOf(course).byGoal.get(`${owner} ${item}`) ?? [])]
+  if (item.startsWith(itemIdOfCard(''))) return [ideaAt(course, item.slice(itemIdOfCard('').length)) ?? []].flat()
   const generatedKind = GENERATED_QUESTION_KINDS.find(
     ({ name }) => pseudoLessonIdForGeneratedKind(name) === owner,
   )?.name
@@ -92,3 +94,6 @@ export const ideasOfItem = (
   const idea = ideaOfQuestion(course, ref, askedAs)
   return idea ? [idea] : []
 }
+
+export const cardsOf = ({ id, lesson }: Idea): readonly CardRef[] =>
+  (lesson.cards ?? []).flatMap(card => (card.idea === id ? { lesson: lesson.id, id: card.id } : []))

@@ -119,6 +119,8 @@ export interface Progress extends RoutePlaces {
   readonly calibration: CertaintyCalibration
   /** Oldest first. */
   readonly reviews: readonly ReviewEvent[]
+  /** The latest, even if it was dropped or its day has passed. */
+  readonly plan: Extract<ProgressEvent, { kind: 'plan-made' }> | null
   /** How many stored events are malformed or come from a newer netsplit. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
@@ -219,6 +221,7 @@ export const foldSortedEvents = (
     recentEvents: lastDayOf([...(before?.recentEvents ?? []), ...sortedEvents]),
     calibration: calibrationOf(sortedEvents, before),
     reviews: [...(before?.reviews ?? []), ...sortedEvents.filter(event => event.kind === 'reviewed')],
+    plan: sortedEvents.findLast(event => event.kind === 'plan-made') ?? before?.plan ?? null,
     unsupportedEventCount: (before?.unsupportedEventCount ?? 0) + unsupportedEventCount,
   }
 }
@@ -237,6 +240,7 @@ const KINDS_WITHOUT_LESSON: ReadonlySet<string> = new Set<Exclude<ProgressEvent,
   'design-changed',
   'route-chosen',
   'reviewed',
+  'plan-made',
 ])
 
 const isAboutLesson = (event: ProgressEvent): event is LessonEvent => !KINDS_WITHOUT_LESSON.has(event.kind)

@@ -10,7 +10,7 @@ export const ITEMS_PER_ROUND = 3
 const MAX_PAGES = 2
 
 export interface Ingredients {
-  /** Each gets an item. */
+  /** Each gets an item, which is its card if it has one. */
   readonly ideas: readonly ScheduledIdea[]
   /** Each is asked. */
   readonly mistakes: readonly ItemCandidate[]
@@ -86,15 +86,16 @@ export const composeRound = (ingredients: Ingredients, today: number): readonly 
     )
   if (simulationFrom)
     add(
-      simulationOn(ideas) ??
+      simulationOn(ideas.filter(({ card }) => !card)) ??
+        simulationOn(ideas) ??
         simulationOn(spare) ??
         (round.some(isSimulated) ? undefined : simulationOn(simulationFrom)),
     )
   for (const scheduled of ideas)
     if (count(({ idea, isMistake }) => idea === scheduled.idea && !isMistake) === 0)
-      add(bestOf(openOn([scheduled]), usualPenalties))
+      add(scheduled.card ?? bestOf(openOn([scheduled]), usualPenalties))
   // A goal or practice cannot show that its idea is remembered, so that idea is the first to get another item.
-  const isTest = (one: ItemCandidate): boolean => one.form !== 'goal' && !isPractice(one, today)
+  const isTest = (one: ItemCandidate): boolean => one.form !== 'goal' && one.form !== 'card' && !isPractice(one, today)
   const lenders = (simulationFrom ?? []).filter(
     one => !spare.includes(one) && count(({ idea }) => idea === one.idea) > 0,
   )

@@ -8,17 +8,17 @@ import {
   type QuestionSet,
   traitsOf,
 } from '../catalogue/course.ts'
-import { itemIdOfGoal } from '../catalogue/review-items.ts'
+import { itemIdOfCard, itemIdOfGoal } from '../catalogue/review-items.ts'
 import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
 import { type Idea, ideasOfItem } from '../ideas/course-ideas.ts'
 import { GENERATED_ITEM_ID, pseudoLessonIdForGeneratedKind } from '../quiz/quiz-topic.ts'
 import { whereQuestionIsTaught } from '../quiz/scores.ts'
 
-/** Something about an idea that the program can judge. */
+/** Something to play on an idea. The program judges all but a card. */
 export interface Item extends Pick<ItemSummary, 'id' | 'says' | 'needs'> {
   /** The lesson or track that it belongs to, or the pseudo lesson of a kind of generated question. */
   readonly owner: string
-  readonly form: ItemSummary['form'] | 'generated'
+  readonly form: ItemSummary['form'] | 'generated' | 'card'
   readonly title: string
   /** A page that the learner must have read. */
   readonly needsPage?: { readonly lesson: string; readonly id: string } | undefined
@@ -35,13 +35,17 @@ const MINUTES: Readonly<Record<Item['form'], number>> = {
   prediction: 1.5,
   generated: 1.5,
   question: 1,
+  card: 2,
 }
+
+/** In a round of a page, a question and a card. */
+export const MINUTES_PER_IDEA = (MINUTES.machine + MINUTES.question + MINUTES.card) / 3
 
 export const minutesOf = (items: readonly Item[]): number =>
   Math.round(items.reduce((minutes, { form }) => minutes + MINUTES[form], 0))
 
 /** Whether the learner acts in a simulation, or watches one decide their answer. */
-export const isSimulated = ({ form }: Item): boolean => form !== 'question' && form !== 'generated'
+export const isSimulated = ({ form }: Item): boolean => !['question', 'generated', 'card'].includes(form)
 
 const TITLES_BY_KIND: Readonly<Record<string, string>> = {
   single: 'Work it out',
@@ -89,7 +93,15 @@ const generatedItems = (course: CourseIndex): readonly Item[] =>
     generatedKind: name,
   }))
 
-/** By the idea's id. A page that is about several ideas is an item of each. */
+export const itemOfCard = ({ id, lesson }: Idea): Item => ({
+  owner: lesson.id,
+  id: itemIdOfCard(id),
+  form: 'card',
+  title: 'Explain it',
+  says: 'In your own words, as you would on the day. You mark it yourself.',
+})
+
+/** By the idea's id, without the cards. A page that is about several ideas is an item of each. */
 export const itemsByIdea = memoizeWeakly((course: CourseIndex): ReadonlyMap<Idea['id'], readonly Item[]> => {
   const byIdea = new Map<string, Item[]>()
   for (const item of [...allQuestionSets(course).flatMap(set => itemsOfSet(course, set)), ...generatedItems(course)])

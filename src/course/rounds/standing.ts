@@ -4,7 +4,7 @@ import { compareStrings } from '../../engine/kernel/compare-strings.ts'
 import { memoizeLast } from '../../engine/kernel/memoize-last.ts'
 import { type CourseIndex, findLessonOrChapter, questionSetOf } from '../catalogue/course.ts'
 import { type Dated, dayOfEvent } from '../events/days.ts'
-import { ideaAt, ideaOfQuestion } from '../ideas/course-ideas.ts'
+import { cardsOf, ideaAt, ideaOfQuestion } from '../ideas/course-ideas.ts'
 import { type KnownIdea, knowledgeOf } from '../ideas/knowledge.ts'
 import { DAYS_UNTIL_FAIR } from '../ideas/results.ts'
 import { statusInCourse } from '../learner/completion.ts'
@@ -14,7 +14,7 @@ import { predictionQuestionId } from '../questions/prediction-question-id.ts'
 import { isFromOpenedLesson } from '../quiz/scores.ts'
 import { type QuestionRecord, questionRecordsOf } from '../review/misses.ts'
 import { type DatedAnswer, isRetry } from '../review/question-history.ts'
-import { type Item, itemOfQuestion, itemsByIdea } from './items.ts'
+import { type Item, itemOfCard, itemOfQuestion, itemsByIdea } from './items.ts'
 import { dueDayOf } from './schedule.ts'
 
 /** An item, and what the learner has had of it. */
@@ -41,6 +41,8 @@ export interface ScheduledIdea {
   readonly candidates: readonly ItemCandidate[]
   /** The last day on which a round had an item on it. */
   readonly reviewDay: number | undefined
+  /** Its card, if it had another item last time and its lesson is done. */
+  readonly card: ItemCandidate | undefined
 }
 
 export interface ReviewStanding {
@@ -76,6 +78,19 @@ const slipOf = ({ attempts, miss }: QuestionRecord): DatedAnswer | undefined => 
   return last?.certainty === CERTAINTY_GUESSED ? last : undefined
 }
 
+const slipsOf = (course: CourseIndex, progress: Progress) =>
+  questionRecordsOf(course, progress)
+    .flatMap(record => {
+      const [{ ref }, attempt] = [record, slipOf(record)]
+      return attempt && ref.kind === 'hand-written'
+        ? { ref, attempt, isOpened: isFromOpenedLesson(course, ref, progress) }
+        : []
+    })
+    .sort((a, b) => Number(b.isOpened) - Number(a.isOpened) || compareStrings(b.attempt.at, a.attempt.at))
+
+const canExplain = (idea: KnownIdea, progress: Progress): boolean =>
+  cardsOf(idea).length > 0 && statusInCourse(idea.lesson, progress) === 'finished'
+
 export const standingOf = memoizeLast((course: CourseIndex, progress: Progress): ReviewStanding => {
   const { ideas } = knowledgeOf(course, progress)
   const byId = new Map(ideas.map(idea => [idea.id, idea]))
@@ -108,38 +123,38 @@ export const standingOf = memoizeLast((course: CourseIndex, progress: Progress):
   const scheduled = ideas.flatMap((idea): ScheduledIdea | [] => {
     if (idea.studyDays === undefined) return []
     const items = itemsByIdea(course).get(idea.id) ?? []
-    const reviewDay = latestDayOf(items.map(item => reviewsOf(item).at(-1)))
+    const reviewDay = latestDayOf([...items, itemOfCard(idea)].map(item => reviewsOf(item).at(-1)))
     const candidates = items
       .map(item => candidateOf(item, idea, reviewDay))
       .filter(one => (one.page !== undefined && one.shownDay !== undefined) || isPrepared(one))
     if (candidates.length === 0) return []
     const firstDay = Math.min(...candidates.map(({ fromDay }) => fromDay))
-    return { idea, candidates, reviewDay, dueDay: Math.max(firstDay, dueDayOf(idea.results, idea.studyDays)) }
+    const card = candidateOf(itemOfCard(idea), idea, reviewDay)
+    const isCardsTurn = reviewDay !== undefined && !card.wasAskedLast && canExplain(idea, progress)
+    return {
+      idea,
+      candidates,
+      reviewDay,
+      card: isCardsTurn ? card : undefined,
+      dueDay: Math.max(firstDay, dueDayOf(idea.results, idea.studyDays)),
+    }
   })
 
-  const mistakes = questionRecordsOf(course, progress)
-    .flatMap(record => {
-      const [{ ref }, attempt] = [record, slipOf(record)]
-      return attempt && ref.kind === 'hand-written'
-        ? { ref, attempt, isOpened: isFromOpenedLesson(course, ref, progress) }
-        : []
-    })
-    .sort((a, b) => Number(b.isOpened) - Number(a.isOpened) || compareStrings(b.attempt.at, a.attempt.at))
-    .flatMap(({ ref, attempt }): ItemCandidate | [] => {
-      const { ownerId, questionId: id } = ref
-      const set = questionSetOf(course, ownerId)!
-      // A retired question has no summary, but its mistake still comes back.
-      const form = id.startsWith(predictionQuestionId('')) ? 'prediction' : 'question'
-      const summary = set.items?.find(one => one.id === id) ?? { id, form, says: '' }
-      const item = itemOfQuestion(course, set, summary)
-      if (summary.isLeftOut || reviewsOf(item).some(({ isMistake }) => isMistake)) return []
-      const idea = byId.get(ideaOfQuestion(course, ref, attempt.askedAs)?.id ?? '')
-      const ofIdea = scheduled.find(one => one.idea === idea)
-      const candidate = candidateOf(item, idea, ofIdea?.reviewDay)
-      // It waits until its idea has had another item.
-      if (candidate.wasAskedLast && ofIdea?.candidates.some(({ wasAskedLast }) => !wasAskedLast)) return []
-      const fromDay = Math.max(dayOfEvent(attempt) + 1, candidate.fromDay)
-      return { ...candidate, isMistake: true, wasGuess: attempt.right, fromDay }
-    })
+  const mistakes = slipsOf(course, progress).flatMap(({ ref, attempt }): ItemCandidate | [] => {
+    const { ownerId, questionId: id } = ref
+    const set = questionSetOf(course, ownerId)!
+    // A retired question has no summary, but its mistake still comes back.
+    const form = id.startsWith(predictionQuestionId('')) ? 'prediction' : 'question'
+    const summary = set.items?.find(one => one.id === id) ?? { id, form, says: '' }
+    const item = itemOfQuestion(course, set, summary)
+    if (summary.isLeftOut || reviewsOf(item).some(({ isMistake }) => isMistake)) return []
+    const idea = byId.get(ideaOfQuestion(course, ref, attempt.askedAs)?.id ?? '')
+    const ofIdea = scheduled.find(one => one.idea === idea)
+    const candidate = candidateOf(item, idea, ofIdea?.reviewDay)
+    // It waits until its idea has had another item.
+    if (candidate.wasAskedLast && ofIdea?.candidates.some(({ wasAskedLast }) => !wasAskedLast)) return []
+    const fromDay = Math.max(dayOfEvent(attempt) + 1, candidate.fromDay)
+    return { ...candidate, isMistake: true, wasGuess: attempt.right, fromDay }
+  })
   return { ideas: scheduled, mistakes }
 })

@@ -10,6 +10,7 @@ import { initiallyHighlightedExerciseId } from '../screens/home/exercises.ts'
 import { MENU_KEYS } from '../screens/home/menu-keys.ts'
 import { INCIDENT_KEYS } from '../screens/incident/incident-keys.ts'
 import { PAGE_KEYS } from '../screens/lesson/screen/lesson-keys.ts'
+import { PLAN_KEYS } from '../screens/plan/plan-keys.ts'
 import { PROGRESS_KEYS } from '../screens/progress/progress-keys.ts'
 import { QUIZ_KEYS } from '../screens/quiz/quiz-keys.ts'
 import { TRACK_RECAP_KEYS } from '../screens/review/track-recap.ts'
@@ -177,6 +178,7 @@ export const keysByScreen = (): ReadonlyMap<string, readonly KeyDescription[]> =
     "A route's steps": ROUTE_LIST_KEYS,
     'The review': ROUND_KEYS,
     Progress: PROGRESS_KEYS,
+    'A plan for a date': PLAN_KEYS,
     'An exercise': EXERCISE_KEYS,
     'A brief': DESIGN_KEYS,
     'Your own design': OWN_DESIGN_KEYS,

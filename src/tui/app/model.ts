@@ -11,6 +11,7 @@ import type { MenuState } from '../screens/home/menus.ts'
 import type { IncidentState } from '../screens/incident/incident-state.ts'
 import type { LessonState } from '../screens/lesson/lesson-state.ts'
 import { type LessonScreenState, pageOf } from '../screens/lesson/screen/lesson-experiment.ts'
+import type { PlanScreenState } from '../screens/plan/plan-keys.ts'
 import type { ProgressScreenState } from '../screens/progress/progress-state.ts'
 import type { TopicQuizState } from '../screens/quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../screens/review/track-recap.ts'
@@ -48,6 +49,7 @@ export interface StateByScreen {
   readonly quiz: TopicQuizState
   readonly progress: ProgressScreenState
   readonly round: RoundState
+  readonly plan: PlanScreenState
   readonly 'track-recap': TrackRecapState
   readonly 'design-review': readonly ReviewSection[]
   readonly 'route-list': RouteListState

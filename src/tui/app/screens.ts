@@ -8,6 +8,7 @@ import { menuDefinition } from '../screens/home/menu-definition.tsx'
 import type { MenuState } from '../screens/home/menus.ts'
 import { incidentDefinition } from '../screens/incident/incident-definition.tsx'
 import { lessonDefinition } from '../screens/lesson/screen/lesson-definition.tsx'
+import { planDefinition } from '../screens/plan/plan-screen.tsx'
 import { progressDefinition } from '../screens/progress/progress-screen.tsx'
 import { quizDefinition } from '../screens/quiz/quiz-definition.tsx'
 import { designReviewDefinition } from '../screens/review/design-review-screen.tsx'
@@ -31,6 +32,7 @@ import { applyExerciseTransition, applyLessonTransition } from './lesson-transit
 import { applyMenuTransition } from './menu-choices.ts'
 import { type AppModel, type AppScreen, currentScreen, isMenu, menuOriginOf, type StateByScreen } from './model.ts'
 import { applySandboxTransition } from './open-what-if.ts'
+import { applyPlanTransition } from './plan-transitions.ts'
 import { applyRouteListTransition, goOnAfterPractice, labelAfterPractice } from './route-list-transitions.ts'
 import { applyRouteOverviewTurn } from './route-transitions.ts'
 import { applyTransitionToWhatIsNext } from './what-next-transitions.ts'
@@ -81,6 +83,7 @@ const SCREENS: { readonly [Kind in keyof StateByScreen]: Opener<StateByScreen[Ki
   quiz: asPractice(plain(quizDefinition)),
   'route-list': custom(routeListDefinition, applyRouteListTransition),
   'route-overview': custom(routeOverviewDefinition, applyRouteOverviewTurn),
+  plan: custom(planDefinition, applyPlanTransition),
   'what-if': plain(whatIfDefinition),
   'own-design': plain(ownDesignDefinition),
   'existing-solution': plain(existingSolutionDefinition),

@@ -356,7 +356,7 @@ const createCourseHandlers = (
       case 'load-mistakes':
         return { type: 'mistakes-loaded', mistakes: await computeBetweenKeys(loadMistakes(course, effect.misses)) }
       case 'open-cards':
-        return loadCards(course, effect.refs)
+        return loadCards(course, effect)
       case 'load-track-recap':
         return loadTrackRecap(course, effect)
       case 'load':

@@ -78,15 +78,15 @@ export class SimulatedLearner {
   play(round = todaysRound(this), outcomeOf = this.isRight, count = round.items.length) {
     let state = round
     const events = round.items.slice(0, count).flatMap((item, playing) => {
-      const outcome = outcomeOf(item)
+      const outcome = item.form === 'card' ? 'explained' : outcomeOf(item)
       const reports =
-        outcome === 'skipped' ? [outcome] : outcome ? ['right'] : item.page ? ['tried', 'right'] : ['wrong']
+        typeof outcome === 'string' ? [outcome] : outcome ? ['right'] : item.page ? ['tried', 'right'] : ['wrong']
       const reviewed = reports.flatMap(report => {
         const reported = withReport({ ...state, playing }, report)
         state = reported.state
         return reported.events
       })
-      return [...(outcome === 'skipped' ? [] : eventsOfPlaying(item, outcome, this.journal.length)), ...reviewed]
+      return [...(typeof outcome === 'string' ? [] : eventsOfPlaying(item, outcome, this.journal.length)), ...reviewed]
     })
     if (count > 0) this.rounds.push({ day: this.day, items: state.items.slice(0, count) })
     return this.save(...events)

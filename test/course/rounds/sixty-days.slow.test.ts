@@ -1,5 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { isSimulated, minutesOf } from '../../../src/course/rounds/items.ts'
+import { currentPlanOf, describePace, todaysShareOf } from '../../../src/tui/screens/review/plan-words.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
 import { LESSONS, SimulatedLearner } from './simulated-learner.ts'
 
 const DAYS = Array.from({ length: 60 }, (_, day) => day)
@@ -82,4 +84,77 @@ test('somebody who has taken the whole course finds one round, and gets through 
   for (const day of DAYS.slice(0, 42)) learner.wake(100 + day).review()
   const asked = new Set(learner.rounds.flatMap(({ items }) => items.map(({ idea }) => idea.id)))
   expect(learner.ideas.filter(({ id }) => !asked.has(id)).map(({ name }) => name)).toEqual([])
+})
+
+describe('under a plan', () => {
+  const dateOf = day => new Date(Date.UTC(2027, 0, 1 + day)).toISOString().slice(0, 10)
+
+  /** They do exactly what each day's share says. */
+  const follow = ({ tracks, days, isRight, isAway = () => false, course, hasTakenAll }) => {
+    const learner = new SimulatedLearner(isRight)
+    if (course) learner.course = course
+    if (hasTakenAll) learner.take(...LESSONS).wake(0, 13)
+    learner.save({ kind: 'plan-made', tracks, date: dateOf(days) })
+    const log = DAYS.slice(0, days)
+      .filter(day => !isAway(day))
+      .map(day => {
+        const plan = currentPlanOf(learner.wake(day, 14))
+        const promised = todaysShareOf(plan, learner).find(({ title }) => title === 'Review')?.minutes ?? 0
+        learner.review().take(...plan.lessonsToday.map(({ id }) => id))
+        const played = minutesOf(learner.rounds.flatMap(round => (round.day === day ? round.items : [])))
+        return { day, pace: describePace(plan), promised, played, left: todaysShareOf(currentPlanOf(learner), learner) }
+      })
+    return { learner, log, plan: currentPlanOf(learner) }
+  }
+
+  const { index } = bundledCourse
+  const withoutCards = {
+    ...index,
+    tracks: index.tracks.map(track => ({
+      ...track,
+      lessons: track.lessons.map(lesson => ({ ...lesson, cards: undefined })),
+    })),
+  }
+  const everything = index.tracks.map(({ id }) => id)
+
+  test.each([
+    ['two subjects in two weeks', { tracks: ['cap', 'pacelc'], days: 14 }],
+    ['the same, often wrong', { tracks: ['cap', 'pacelc'], days: 14, isRight: oftenWrong() }],
+    ['a subject in two days', { tracks: ['start'], days: 2 }],
+    [
+      'a subject without cards in four days',
+      { tracks: ['start'], days: 4, isRight: oftenWrong(), course: withoutCards },
+    ],
+    ['the whole course in a month', { tracks: everything, days: 30, isRight: oftenWrong() }],
+    ['revising the whole course in five days', { tracks: everything, days: 5, hasTakenAll: true }],
+    ['with four days off', { tracks: ['cap', 'base'], days: 12, isAway: day => day >= 6 && day < 10 }],
+  ])("every idea returns before the date, and each day's share is what it takes: %s", (_, life) => {
+    const { learner, log, plan } = follow(life)
+    const from = life.days - (plan.day - plan.lastDaysFrom)
+    const returned = learner.rounds.flatMap(({ day, items }) => (day >= from ? items.map(({ idea }) => idea?.id) : []))
+    expect(plan.ideas.filter(({ id }) => !returned.includes(id)).map(({ name }) => name)).toEqual([])
+    expect(log.filter(({ left }) => left.length > 0)).toEqual([])
+    expect(log.filter(({ promised, played }) => Math.abs(promised - played) > Math.max(1, promised / 10))).toEqual([])
+    expect(log.flatMap(({ day, pace }) => (pace === 'on course' ? [] : day))).toEqual(life.isAway ? [10] : [])
+  })
+
+  test('a card alternates with the other items, and makes nothing remembered', () => {
+    const { learner, plan } = follow({ tracks: ['cap'], days: 20, isRight: () => false })
+    const isCard = ({ form }) => form === 'card'
+    for (const { id } of plan.ideas) {
+      const turns = [...Map.groupBy(learner.rounds, ({ day }) => day).values()]
+        .map(rounds => rounds.flatMap(({ items }) => items.filter(({ idea }) => idea.id === id)))
+        .flatMap(items => (items.length === 0 ? [] : items.some(isCard) ? 'c' : '-'))
+      expect(turns.join('')).toMatch(/^(-+c)+-*$/)
+    }
+    expect(learner.ideas.filter(({ state }) => state === 'remembered')).toEqual([])
+  })
+
+  test('and only there does a round have a card', () => {
+    expect(
+      live({})
+        .rounds.flatMap(({ items }) => items)
+        .filter(({ form }) => form === 'card'),
+    ).toEqual([])
+  })
 })

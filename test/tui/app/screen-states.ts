@@ -196,6 +196,7 @@ export const SCREEN_STATES = {
   'a round': round,
   'a question in a round': then(round, 'enter'),
   'the end of a round': then(round, '] ] ] ]'),
+  'a plan': then(progress, 'p 2'),
   'the record': then(progress, 'tab'),
   'a mistake': then(progress, 'tab enter'),
   'the end of a track': screen({

@@ -261,7 +261,7 @@ export class Trial {
         this.send({ type: 'mistakes-loaded', mistakes: runToCompletion(loadMistakes(this.course, effect.misses)) })
         return
       case 'open-cards':
-        this.send(loadCards(this.course, effect.refs))
+        this.send(loadCards(this.course, effect))
         return
       case 'load-track-recap':
         this.send(loadTrackRecap(this.course, effect))

@@ -8,7 +8,7 @@ import type { RecordSection } from '../../../tui/screens/progress/record-lines.t
 import { partsOfMistake, titleOfMistake } from '../../../tui/screens/progress/wording.ts'
 import type { LearnerSource } from '../../../tui/screens/review/review.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
-import { describeLessonsRead } from '../../../tui/widgets/screen/progress-marks.ts'
+import { describeLessonsDone } from '../../../tui/widgets/screen/progress-marks.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
@@ -34,7 +34,7 @@ const nextReviewLines = (report: ProgressReport): readonly string[] => {
 
 const formatAchievement = ({ id, title, done, total, verb, headline }: Achievement, report: ProgressReport): string => {
   const lessons = allLessons(report.course)
-  if (id === 'lessons') return `${title}: ${describeLessonsRead(lessons, report.progress)}`
+  if (id === 'lessons') return `${title}: ${describeLessonsDone(lessons, report.progress)}`
   return headline ?? `${title}: ${done} of ${total} ${verb}`
 }
 

@@ -1,9 +1,17 @@
 import { knowledgeOf } from '../../../course/ideas/knowledge.ts'
+import { sum } from '../../../engine/kernel/sum.ts'
 import type { NextStep } from '../../../tui/screens/home/next-step.ts'
 import { formsOfThingToDo, NEXT_HEADING, type ThingToDo, whatNext } from '../../../tui/screens/home/what-next.ts'
 import { ideasOfSubject } from '../../../tui/screens/progress/progress-state.ts'
 import { drawIdeaName, drawLegend, formatTimeLeft } from '../../../tui/screens/progress/subject-words.ts'
 import { describeStates } from '../../../tui/screens/review/idea-marks.ts'
+import {
+  currentPlanOf,
+  describeDate,
+  describePace,
+  titleOfPlan,
+  todaysShareOf,
+} from '../../../tui/screens/review/plan-words.ts'
 import type { LearnerSource } from '../../../tui/screens/review/review.ts'
 import { plainText } from '../../../tui/terminal/line.ts'
 import { sanitizeLine } from '../../../tui/terminal/sanitize.ts'
@@ -48,6 +56,15 @@ const rowsOfNames = (names: readonly string[]): readonly string[] => {
   return rows
 }
 
+const planLines = (source: LearnerSource): readonly string[] => {
+  const plan = currentPlanOf(source)
+  if (plan === undefined) return []
+  const minutes = sum(todaysShareOf(plan, source).map(part => part.minutes))
+  const share = minutes === 0 ? 'Nothing is left for today.' : `Today's share takes ${minutes} more minutes.`
+  const sentence = `${titleOfPlan(plan)} ${describeDate(plan, source)}: ${describePace(plan)}. ${share}`
+  return ['', underlinedHeading('Your plan'), wrapParagraph(sanitizeLine(sentence))]
+}
+
 /** What the first screen of Progress shows, with a command for each thing to do. */
 export const overviewLines = (
   source: LearnerSource,
@@ -71,6 +88,7 @@ export const overviewLines = (
     underlinedHeading(`Progress${states && `: ${states}`}`),
     ...subjects,
     ...(states === '' ? [] : ['', plainText(drawLegend(theme))]),
+    ...planLines(source),
     ...(things.length === 0 ? [] : ['', underlinedHeading(NEXT_HEADING), ...things]),
   ]
 }

@@ -7,8 +7,11 @@ import { itemsByIdea } from '../../rounds/items.ts'
 
 /** A lesson can be checked alone, so only its own items count. */
 export const ideasWithoutItemWarnings = (lesson: Lesson, file: string): readonly ContentError[] => {
+  const summary = lessonSummaryOf(lesson)
+  // A lesson that names no ideas and asks nothing is a demonstration.
+  if (summary.ideas.every(({ id }) => id === undefined) && !summary.items?.length) return []
   const course: CourseIndex = {
-    tracks: [{ id: lesson.track, title: '', lessons: [lessonSummaryOf(lesson)] }],
+    tracks: [{ id: lesson.track, title: '', lessons: [summary] }],
     routes: [],
     practice: [],
     exercises: [],

@@ -1,11 +1,16 @@
 import type { Course } from '../../../course/catalogue/course-content.ts'
-import type { CardRef } from '../../../course/lesson/card.ts'
 import { explaining } from '../../screens/explain/explain-state.ts'
+import type { AppEffect } from '../../widgets/screen/effect.ts'
 import type { AppMessage } from '../app-message.ts'
 
-export const loadCards = (course: Course, refs: readonly CardRef[]): AppMessage => {
+export const loadCards = (
+  course: Course,
+  { refs, placeInRound }: Extract<AppEffect, { type: 'open-cards' }>,
+): AppMessage => {
   const state = explaining(
     refs.flatMap(({ lesson, id }) => course.lesson(lesson).cards?.find(card => card.id === id) ?? []),
   )
-  return state ? { type: 'cards-loaded', state } : { type: 'notice', sentence: 'That card no longer exists.' }
+  return state
+    ? { type: 'cards-loaded', state: { ...state, placeInRound } }
+    : { type: 'notice', sentence: 'That card no longer exists.' }
 }

@@ -17,7 +17,7 @@ const FOLLOW_UP_KEY = '>'
 
 const goOn = (state: ExplainState): ScreenTransition<ExplainState> => {
   const next = explaining(state.cards.slice(1), state.stop)
-  return next ? { state: next } : leave(state)
+  return next ? { state: next } : { ...leave(state), ...(state.placeInRound && { report: 'explained' }) }
 }
 
 const ANSWERING_KEYS: Table = [

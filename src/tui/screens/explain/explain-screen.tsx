@@ -1,4 +1,5 @@
 import { digitsUpTo } from '../../widgets/prose/numbered-options.ts'
+import { StyledText } from '../../widgets/prose/styled-text.tsx'
 import { SKIP } from '../../widgets/screen/common-keys.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { type Define, PAGE_VIEWPORT } from '../../widgets/screen/definition.ts'
@@ -44,6 +45,7 @@ export const explainDefinition: Define<ExplainState, ExplainTransition> = (state
       context={context}
       title="Explain it"
       status={state.cards[0].title}
+      indicator={state.placeInRound && <StyledText style="dim">{`review, ${state.placeInRound}`}</StyledText>}
       paged={viewOf(state, context)}
       hasHelp={state.phase === 'comparing' || state.typed === ''}
     />

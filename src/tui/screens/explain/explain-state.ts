@@ -1,7 +1,7 @@
 import type { Card } from '../../../course/lesson/card.ts'
 import type { Route } from '../../../course/route/route.ts'
 
-/** Nothing of it is ever saved. */
+/** Neither the words nor the ticks are ever saved. */
 export interface ExplainState {
   /** The card on the screen, and those that follow it. */
   readonly cards: readonly [Card, ...Card[]]
@@ -13,6 +13,8 @@ export interface ExplainState {
   readonly ticked: readonly number[]
   /** Set if the cards end a stop of a route. */
   readonly stop: { readonly route: Route; readonly lesson: string } | undefined
+  /** Set if the card is an item of the review, as in "2 of 3". */
+  readonly placeInRound?: string | undefined
 }
 
 /** Null if there are no cards. */

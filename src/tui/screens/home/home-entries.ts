@@ -10,7 +10,7 @@ import { padEndToWidth, stringWidth } from '../../terminal/width.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { layoutOf } from '../../widgets/screen/layout.ts'
 import type { DescribedMenuEntries, DescribedMenuEntry } from '../../widgets/screen/menu.tsx'
-import { describeLessonsRead, describePractice, formatStudyTime } from '../../widgets/screen/progress-marks.ts'
+import { describeLessonsDone, describePractice, formatStudyTime } from '../../widgets/screen/progress-marks.ts'
 import { homeEntryForIncidents, todayEntry } from '../incident/incident-entries.ts'
 import { homeEntryForReview } from '../review/review.ts'
 import { homeEntryForExercises, menuEntriesForCodingProjects } from './exercises.ts'
@@ -76,7 +76,7 @@ const lessonsEntry = (context: ScreenContext): DescribedMenuEntry<HomeRow> => {
   return {
     value: 'tracks',
     label: 'Lessons',
-    suffix: describeLessonsRead(lessons, progress),
+    suffix: describeLessonsDone(lessons, progress),
     about:
       `Open any lesson. All of them take about ${formatStudyTime(lessons)}. ${compareLessonsWithRoutes(context)}`.trim(),
   }

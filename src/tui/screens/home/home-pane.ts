@@ -17,6 +17,7 @@ import { describeTrackProgress } from '../../widgets/screen/progress-marks.ts'
 import { incidentMenuEntries, suggestedIncident } from '../incident/incident-entries.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { describeStates } from '../review/idea-marks.ts'
+import { currentPlanOf, planWords } from '../review/plan-words.ts'
 import { comingReviewOf, NOTHING_TO_REVIEW } from '../review/review.ts'
 import { allRouteLists, formatRouteLength, whomRouteSuits } from '../route/route-entries.ts'
 import { continuePreview } from './continue-preview.ts'
@@ -159,6 +160,13 @@ export const drawHomePane = (
   const preview = lookup(PREVIEWS, entry.value)
   // Home opens on a review that is due, and the learner should still see what they have done.
   const lookBack = preview === undefined || entry.value === 'review' ? drawLookBack(context, room) : []
+  const plan = preview === undefined || entry.value === 'review' ? currentPlanOf(context) : undefined
+  if (plan !== undefined)
+    return fitWords(
+      stacked(highlightedAloud(entry), spaced(lookBack, !context.areCountsPending && planWords(plan, context))),
+      room,
+      theme,
+    )
   if (preview === undefined)
     return fitWords(
       stacked(highlightedAloud(entry), spaced(lookBack, continuePreview(context, entry.about, lastLesson))),

@@ -90,6 +90,6 @@ export const lessonSummary = (lesson: Lesson, context: ScreenContext): Words => 
   const hasSkippedAll = goalIds.length > 0 && !goalIds.some(id => goals.has(id))
   const heading = hasSkippedAll
     ? `${subject} read, with ${goalIds.length === 1 ? 'its goal' : 'its goals'} still open`
-    : [line(`${context.theme.glyph.ok} ${subject} finished`, 'ok')]
+    : [line(`${context.theme.glyph.ok} ${subject} done`, 'ok')]
   return paragraphs(heading, wrapped(line(recap, 'strong')), recordOf(lesson, context), chapterOf(lesson, context))
 }

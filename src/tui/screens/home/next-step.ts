@@ -5,8 +5,10 @@ import { placeOnRoute, routeToContinue } from '../../../course/learner/route-pro
 import { currentSuggestion } from '../../../course/review/suggestions.ts'
 import type { SuggestionAfterRoute } from '../../../course/route/route.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
+import { currentPlanOf } from '../review/plan-words.ts'
 import {
   entryAfterLesson,
+  entryOfLesson,
   entryToContinue,
   isPractice,
   type RouteEntry,
@@ -25,12 +27,30 @@ export interface NextStep {
   readonly suggestion?: SuggestionAfterRoute
 }
 
+/** Whether the learner is in the middle of a lesson or a route that they have opened since they made their plan. */
+const hasOpenedSincePlan = ({ course, progress }: Source): boolean => {
+  const { position, plan, routes } = progress
+  const lesson = findLesson(course, position?.lesson)
+  const onRoute = routes.get(routeToContinue(course, progress)?.id ?? '')
+  const places = [onRoute, lesson && statusInCourse(lesson, progress) !== 'finished' ? position : undefined]
+  return places.some(place => place && plan && place.at > plan.at && place.at >= (position?.at ?? ''))
+}
+
+const plannedStepOf = (source: Source, finishedLesson: string | undefined): NextStep | undefined => {
+  const lesson = currentPlanOf(source)?.lessonsLeft.find(({ id }) => id !== finishedLesson)
+  if (lesson === undefined || (finishedLesson === undefined && hasOpenedSincePlan(source))) return undefined
+  const list = routeListOf(null, source)
+  return { list, entry: entryOfLesson(list, lesson.id), sideLesson: undefined }
+}
+
 /**
  * What to read or do next, for a lesson's end, home, Progress and the shell. At a lesson's end, pass its id, because
  * the progress may not say yet that it is done.
  */
 export const nextStepOf = (source: Source, finishedLesson?: string): NextStep => {
   const { course, progress } = source
+  const planned = plannedStepOf(source, finishedLesson)
+  if (planned !== undefined) return planned
   const suggestion = finishedLesson === undefined ? currentSuggestion(source) : undefined
   if (suggestion !== undefined) {
     const list = routeListOf(suggestion.kind === 'route' ? suggestion.id : null, source)

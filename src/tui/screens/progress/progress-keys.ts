@@ -15,7 +15,9 @@ import { bodyColumnsOf } from '../../widgets/screen/layout.ts'
 import { type ScrollWindow, scrollKeys, scrollWindowOf } from '../../widgets/screen/scroll.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { type ThingToDo, whatNext } from '../home/what-next.ts'
+import { initialPlanState, type PlanScreenState } from '../plan/plan-keys.ts'
 import { effectsToLoadQuestion, initialTopicQuizState, type TopicQuizState } from '../quiz/topic-quiz.ts'
+import { PLAN_KEY } from '../review/plan-words.ts'
 import { NEXT_KEY } from '../round/round-keys.ts'
 import { extraRound, type Rehearsal, type RoundState } from '../round/round-state.ts'
 import { drawWholeMistake } from './mistake-lines.ts'
@@ -31,7 +33,9 @@ import {
 import { drawRecord } from './record-lines.ts'
 
 type Opened =
-  { readonly kind: 'quiz'; readonly state: TopicQuizState } | { readonly kind: 'round'; readonly state: RoundState }
+  | { readonly kind: 'quiz'; readonly state: TopicQuizState }
+  | { readonly kind: 'round'; readonly state: RoundState }
+  | { readonly kind: 'plan'; readonly state: PlanScreenState }
 
 export interface ProgressTransition extends ScreenTransition<ProgressScreenState, Opened> {
   /** For the app to open. */
@@ -210,7 +214,7 @@ const SUBJECT_KEYS: Table = [
     named: ['enter'],
     whyNot: (state, context) =>
       ideasOfSubject(subjectOf(state, context), context).length === 0 && 'This subject has no ideas.',
-    footer: { label: 'its ideas', priority: 2 },
+    footer: { label: 'its ideas', short: 'ideas', priority: 2 },
     press: state => ({ state: { ...state, idea: 0 } }),
   },
   {
@@ -229,7 +233,7 @@ const OVERVIEW_KEYS: Table = [
     keys: ['r'],
     label: 'play a round on this',
     whyNot: whyNoRound,
-    footer: { label: 'play a round', short: 'play', priority: 1 },
+    footer: { label: 'play', priority: 1 },
     press: (state, context) => ({
       state,
       opens: { kind: 'round', state: extraRound(context, rehearsalOf(state, context)) },
@@ -241,11 +245,16 @@ const OVERVIEW_KEYS: Table = [
     when: (state, context) => litCardsOf(state, context).length > 0,
     whyNot: (state, context) =>
       !litCardsOf(state, context).some(({ isMet }) => isMet) && 'Take a lesson on this first.',
-    footer: { label: 'explain it', priority: 1 },
+    footer: { label: 'explain it', short: 'explain', priority: 1 },
     press: (state, context) => ({
       state,
       effects: [{ type: 'open-cards', refs: litCardsOf(state, context).filter(({ isMet }) => isMet) }],
     }),
+  },
+  {
+    keys: [PLAN_KEY],
+    label: 'a plan for a date',
+    press: (state, context) => ({ state, opens: { kind: 'plan', state: initialPlanState(context) } }),
   },
   DO_NEXT,
   { ...TAB, footer: 'scores', press: state => ({ state: { ...state, record: { scrolledRows: 0 } } }) },

@@ -18,15 +18,16 @@ import {
 } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { wrapToWidth } from '../../terminal/wrap-text.ts'
-import { aloud, spaced, stacked, type Words } from '../../widgets/prose/forms.ts'
+import { aloud, spaced, stacked, type Words, wrapped } from '../../widgets/prose/forms.ts'
 import { padded } from '../../widgets/prose/line-blocks.ts'
 import { cursorMargin } from '../../widgets/prose/list.ts'
-import { centredWindowOfList, describeHiddenEntries } from '../../widgets/prose/list-window.ts'
+import { scrolledRows } from '../../widgets/prose/scrolled-rows.ts'
 import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { formatDaysAgo } from '../../widgets/screen/days-ago.ts'
 import { formatStudyTime } from '../../widgets/screen/progress-marks.ts'
 import { formsOfThingToDo, whatNext } from '../home/what-next.ts'
 import { describeComeback, describeStates, drawMark, isDue, STATE_STYLES, STATE_WORDS } from '../review/idea-marks.ts'
+import { currentPlanOf, PLAN_KEY } from '../review/plan-words.ts'
 import type { LearnerSource } from '../review/review.ts'
 import { NEXT_KEY } from '../round/round-keys.ts'
 import { ideasOfSubject, type ProgressScreenState } from './progress-state.ts'
@@ -73,17 +74,8 @@ const drawNames = (ideas: readonly KnownIdea[], columns: number, context: Screen
 const describeIdea = (idea: KnownIdea, context: ScreenContext): string =>
   `${idea.name}: ${[STATE_WORDS[idea.state], describeComeback(idea, context)].filter(Boolean).join(', ')}`
 
-/** The rows around the cursor, and how many are out of view. */
-const scrolled =
-  (count: number, cursor: number, drawRow: (at: number, columns: number) => Line): Words =>
-  ({ columns, rows }) => {
-    const fits = count <= rows
-    const window = centredWindowOfList(count, cursor, fits ? count : Math.max(Math.min(3, count), rows - 1))
-    const shown = Array.from({ length: window.end - window.first }, (_, at) =>
-      drawRow(window.first + at, Math.min(columns, MAX_COLUMNS)),
-    )
-    return shown.length === count ? shown : [...shown, line(`  ${describeHiddenEntries(count, window)}`, 'dim')]
-  }
+const scrolled = (count: number, cursor: number, drawRow: (at: number, columns: number) => Line): Words =>
+  scrolledRows(count, cursor, (at, columns) => drawRow(at, Math.min(columns, MAX_COLUMNS)))
 
 const subjectRows = (cursor: number, context: ScreenContext): Words => {
   const { course, theme } = context
@@ -183,6 +175,13 @@ const nextWords = (context: ScreenContext): Words => {
   ])
 }
 
+const planHint = (context: ScreenContext): Words =>
+  wrapped([
+    ...line(currentPlanOf(context) ? 'To change your plan, press ' : 'To study for a date, press ', 'dim'),
+    ...line(PLAN_KEY, 'key'),
+    ...line('.', 'dim'),
+  ])
+
 export const subjectWords = ({ subject, idea }: ProgressScreenState, context: ScreenContext): Words => {
   const track = context.course.tracks[subject]!
   const ideas = ideasOfSubject(track, context)
@@ -194,6 +193,6 @@ export const subjectWords = ({ subject, idea }: ProgressScreenState, context: Sc
   // The list takes the rows that the rest leaves it, so the rest goes by the room and not by what would fit.
   return ({ rows }) =>
     rows >= 16
-      ? spaced(next, list, inRows(detail, 3), legend)
+      ? spaced(next, list, inRows(detail, 3), stacked(legend, !lit && rows >= 18 && planHint(context)))
       : stacked(next, list, inRows(detail, lit ? 3 : 2), legend)
 }

@@ -1,4 +1,5 @@
 import type { ExplainingPage } from '../../../course/catalogue/course.ts'
+import { cardsOf } from '../../../course/ideas/course-ideas.ts'
 import { nextQuestionOfKind, type QuestionRef } from '../../../course/quiz/quiz-topic.ts'
 import { REVIEW_QUIZ_ID, whereAnswerIsExplained } from '../../../course/quiz/scores.ts'
 import { DIGITS } from '../../widgets/key-names.ts'
@@ -9,11 +10,15 @@ import { effectToExplain } from '../../widgets/screen/effect.ts'
 import { type KeyTable, when } from '../../widgets/screen/key-table.ts'
 import type { ScreenTransition } from '../../widgets/screen/transition.ts'
 import { type ThingToDo, whatNext } from '../home/what-next.ts'
+import { initialPlanState, type PlanScreenState } from '../plan/plan-keys.ts'
 import { effectsToLoadQuestion, initialTopicQuizState, type TopicQuizState } from '../quiz/topic-quiz.ts'
-import { extraRound, isOpen, isOver, type RoundItem, type RoundState, withReport } from './round-state.ts'
+import { PLAN_KEY } from '../review/plan-words.ts'
+import { extraRound, isOpen, isOver, type RoundItem, type RoundState, todaysRound, withReport } from './round-state.ts'
 
-export interface RoundTransition
-  extends ScreenTransition<RoundState, { readonly kind: 'quiz'; readonly state: TopicQuizState }> {
+type Opened =
+  { readonly kind: 'quiz'; readonly state: TopicQuizState } | { readonly kind: 'plan'; readonly state: PlanScreenState }
+
+export interface RoundTransition extends ScreenTransition<RoundState, Opened> {
   /** For the app to open. */
   readonly leadsTo?: ThingToDo
 }
@@ -29,6 +34,8 @@ const play = (before: RoundState, context: ScreenContext, index: number): RoundT
   const item = before.items[index]!
   const state = { ...before, cursor: index, playing: index }
   const placeInRound = `${index + 1} of ${state.items.length}`
+  if (item.form === 'card')
+    return { state, effects: [{ type: 'open-cards', refs: cardsOf(item.idea!).slice(0, 1), placeInRound }] }
   if (item.page)
     return {
       state,
@@ -90,7 +97,15 @@ const PLAYING_KEYS: Table = [
   idle('Press enter to play.'),
 ]
 
+const hasMoreToday = (_: RoundState, context: ScreenContext): boolean => whatNext(context)[0]?.kind === 'review'
+
 const END_KEYS: Table = [
+  {
+    ...ENTER,
+    when: (state, context) => !state.rehearsal && hasMoreToday(state, context),
+    footer: { label: 'next round', priority: 2 },
+    press: (_, context) => ({ state: todaysRound(context) }),
+  },
   { ...ENTER, footer: { label: 'done', priority: 2 }, press: leave },
   {
     keys: [NEXT_KEY],
@@ -106,7 +121,12 @@ const END_KEYS: Table = [
     footer: ({ items }) => ({ label: items.length > 0 ? 'one more round' : 'play a round anyway', priority: 1 }),
     press: ({ rehearsal }, context) => ({ state: extraRound(context, rehearsal) }),
   },
-  { ...LEAVE, footer: () => false },
+  {
+    keys: [PLAN_KEY],
+    label: 'a plan for a date',
+    press: (state, context) => ({ state, opens: { kind: 'plan', state: initialPlanState(context) } }),
+  },
+  { ...LEAVE, footer: (state, context) => hasMoreToday(state, context) && 'stop for now' },
   idle('Press enter to leave.'),
 ]
 

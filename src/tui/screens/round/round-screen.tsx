@@ -15,6 +15,7 @@ import { bindKeys } from '../../widgets/screen/key-table.ts'
 import { Screen } from '../../widgets/screen/screen.tsx'
 import { formsOfThingToDo, whatNext } from '../home/what-next.ts'
 import { describeComeback, drawMark, STATE_STYLES } from '../review/idea-marks.ts'
+import { PLAN_KEY } from '../review/plan-words.ts'
 import { comingReviewOf, NOTHING_TO_REVIEW } from '../review/review.ts'
 import { NEXT_KEY, pageExplaining, ROUND_KEYS, type RoundTransition } from './round-keys.ts'
 import { isOpen, isOver, type RoundItem, type RoundState } from './round-state.ts'
@@ -29,6 +30,7 @@ const OUTCOME_WORDS: Readonly<Record<ItemOutcome, string>> = {
   wrong: 'not this time',
   tried: 'still open',
   shown: 'solution shown',
+  explained: 'explained',
   skipped: 'skipped',
 }
 
@@ -37,6 +39,7 @@ const isSuccess = ({ outcome }: RoundItem): boolean => outcome === 'right' || ou
 const remarkOn = (item: RoundItem, { nowMs }: ScreenContext): Line => {
   const { outcome, shownDay, isMistake, wasGuess, form, page } = item
   if (outcome !== null) return line(OUTCOME_WORDS[outcome], isSuccess(item) ? 'ok' : 'dim')
+  if (form === 'card') return line('for your plan', 'dim')
   if (shownDay === undefined) return line(form === 'generated' ? 'a fresh run' : 'new to you', 'highlight')
   const verb = isMistake ? (wasGuess ? 'guessed' : 'missed') : page ? 'played' : 'answered'
   return line(`${verb} ${formatDaysAgo(Math.max(0, dayAt(nowMs) - shownDay))}`, 'dim')
@@ -77,7 +80,7 @@ const underHead = (text: Line, rows: number): Words =>
 /** What the item under the cursor can do for its idea. */
 const describeStake = ({ isPractice, isMistake, form, outcome, shownDay }: RoundItem): string | false => {
   if (isMistake) return 'What you have missed or guessed comes back once.'
-  if (outcome === 'tried') return false
+  if (outcome === 'tried' || form === 'card') return false
   if (isPractice)
     return `This one is practice, because you ${shownDay === undefined ? 'were in its lesson today' : 'have seen it lately'}.`
   return form === 'machine' && 'Try as often as you like, but only the first try shows that you remember.'
@@ -144,6 +147,12 @@ const describeEnd = ({ items, rehearsal }: RoundState, context: ScreenContext): 
   return review ? `Nothing is due. The next review is ${formatDaysAhead(review.inDays)}.` : NOTHING_TO_REVIEW
 }
 
+/** A plan is offered once, when the learner has played their very first round. */
+const isFirstRound = ({ items }: RoundState, { progress: { plan, reviews } }: ScreenContext): boolean =>
+  plan === null &&
+  reviews.length > 0 &&
+  reviews.every(({ owner, item }) => items.some(one => one.owner === owner && one.id === item))
+
 const endWords = (state: RoundState, context: ScreenContext): Words => {
   const { items } = state
   const ideas = knowledgeOf(context.course, context.progress).ideas.filter(
@@ -160,11 +169,14 @@ const endWords = (state: RoundState, context: ScreenContext): Words => {
       : ideas.length > 0 &&
         'An idea is remembered once you get it right at the first try, on a later day than its lesson, without having seen the answer that week.'
   const [thing] = whatNext(context)
+  const offer =
+    isFirstRound(state, context) &&
+    wrapped(line(`Studying for an exam or an interview? Press ${PLAN_KEY} for a plan.`, 'dim'))
   const lead = [...line('Next (', 'strong'), ...line(NEXT_KEY, 'key'), ...line('): ', 'strong')]
   const [longest, shortest] = [0, -1].map(at => thing && narrow(wrapped(line(formsOfThingToDo(thing).at(at)!), lead)))
   return oneOf(
-    spaced(headline, heads, standings, note && narrow(wrapped(line(note, 'dim'))), longest),
-    spaced(headline, heads, standings, shortest),
+    spaced(headline, heads, standings, note && narrow(wrapped(line(note, 'dim'))), longest, offer),
+    spaced(headline, heads, standings, shortest, offer),
     paragraphs(headline, heads, standings, shortest),
   )
 }

@@ -35,7 +35,7 @@ const roundOf = (candidates: readonly ItemCandidate[], { nowMs }: ReviewSource, 
 /** Without items if nothing is due. */
 export const todaysRound = (source: ReviewSource): RoundState => {
   const review = nextReviewOf(source)
-  return roundOf(review?.inDays === 0 ? review.items : [], source)
+  return roundOf(review?.inDays === 0 ? review.round : [], source)
 }
 
 export const extraRound = (source: ReviewSource, rehearsal?: Rehearsal): RoundState =>

@@ -47,7 +47,7 @@ export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-speed'; readonly speed: number }
   | OpenLessonEffect
-  | { readonly type: 'open-cards'; readonly refs: readonly CardRef[] }
+  | { readonly type: 'open-cards'; readonly refs: readonly CardRef[]; readonly placeInRound?: string }
   | { readonly type: 'open-lab'; readonly name: string }
   | { readonly type: 'open-brief'; readonly id: string }
   | { readonly type: 'open-example-design'; readonly example: ExampleDesign }

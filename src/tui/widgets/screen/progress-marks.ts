@@ -89,11 +89,11 @@ export const describeTrackProgress = (track: Track, course: CourseIndex, progres
   return chaptersReadOn(track, course, progress).length > 0 ? 'sampled' : formatCount(lessons.length, 'lesson')
 }
 
-export const describeLessonsRead = (lessons: readonly LessonSummary[], progress: Progress): string => {
+export const describeLessonsDone = (lessons: readonly LessonSummary[], progress: Progress): string => {
   const [finished, begun] = [countFinishedLessons(lessons, progress), countBegunLessons(lessons, progress)]
   if (begun > 0)
-    return finished > 0 ? `${finished} read, ${begun} begun` : `${begun} begun, ${lessons.length - begun} new`
-  return finished > 0 ? `${finished} of ${lessons.length} read` : `${lessons.length} to read`
+    return finished > 0 ? `${finished} done, ${begun} begun` : `${begun} begun, ${lessons.length - begun} new`
+  return finished > 0 ? `${finished} of ${lessons.length} done` : `${lessons.length} to read`
 }
 
 /** Such as "1 of 19 solved". */

@@ -137,7 +137,7 @@ describe.each([
       ...finishing(3),
       { kind: 'position', lesson: 'pacelc/four-quadrants', page: 'a' },
     ])
-    expect(text(trial)).toMatch(/Lessons +3 read, 1 begun/)
+    expect(text(trial)).toMatch(/Lessons +3 done, 1 begun/)
     expect(previewOf(trial, 'continue')).toMatch(/PACELC +\d+ min\n ?\.+\n/)
     expect(previewOf(withEvents(open(), finishing(3)), 'continue')).toMatch(/CAP +\d+ (min|hour) left\n ?#+\.+\n/)
     expect(previewOf(trial, 'tracks')).toMatch(

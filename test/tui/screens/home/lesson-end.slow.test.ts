@@ -37,7 +37,7 @@ it('gives the recap, the record, the chapter and the next step', () => {
       answered(2, false),
     ),
   )
-  expect(text).toContain(`✓ Lesson finished ${bundledCourse.lesson(ID).recap}`)
+  expect(text).toContain(`✓ Lesson done ${bundledCourse.lesson(ID).recap}`)
   expect(text).toContain('✓ 4 goals ★ puzzle solved without a tip 1 of 3 answers right Your next review is tomorrow')
   expect(text).toMatch(/CAP ━+·+ 1 of 6 lessons › Next: Partition tolerance \d+ min/)
 })

@@ -31,7 +31,7 @@ it('skips optional pages and questions, and offers them once the lesson is finis
   expect(text(trial)).toMatch(/2\/4.*Question 1 of 1/s)
   trial.press('1 enter enter enter ]')
   expect(status(trial)).toBe('finished')
-  expect(text(trial)).toMatch(/Lesson finished.*Next: .*Aside.*Corner.*More questions/s)
+  expect(text(trial)).toMatch(/Lesson done.*Next: .*Aside.*Corner.*More questions/s)
   expect(text(trial.choose('5'))).toMatch(/going deeper.*1\/3.*Aside/s)
   expect(trial.press('enter enter').lesson.task.quiz.questions).toMatchObject([{ id: 'two' }])
 })
@@ -102,7 +102,7 @@ describe('an optional puzzle', () => {
   it('is offered at the end of the lesson, and not as the next page', () => {
     const trial = finished()
     expect(text(trial)).not.toContain('a puzzle')
-    expect(text(trial.press('enter'))).toMatch(/Lesson finished.*Puzzle: Your turn/s)
+    expect(text(trial.press('enter'))).toMatch(/Lesson done.*Puzzle: Your turn/s)
     expect(trial.choose('3').lesson.task.kind).toBe('puzzle')
   })
 

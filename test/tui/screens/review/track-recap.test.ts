@@ -54,7 +54,7 @@ test('a track ends with what the learner first answered, and then the next track
   const { lab } = trial.openLesson(last.id).lesson
   trial.press('escape').send({ type: 'lesson-loaded', lesson: oneLastPage, lab, shouldShow: true })
   expect(isLastPage(trial.lesson)).toBe(true)
-  expect(textOf(trial.press('enter'))).toMatch(/Lesson finished.*Next: Looking back/s)
+  expect(textOf(trial.press('enter'))).toMatch(/Lesson done.*Next: Looking back/s)
   const [, believed, known] = textOf(trial.choose('move-on')).split(/You first answered|What is true/)
   expect(believed).toContain(said.slice(0, 20))
   expect(known).toMatch(/third/)

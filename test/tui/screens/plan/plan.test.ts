@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest'
+import { takingLesson } from '../../../course/rounds/simulated-learner.ts'
+import { bundledCourse as course } from '../../../support/bundled-course.ts'
+import { ASCII, homeOn, on } from '../progress/learner.ts'
+
+const flat = trial => trial.rows.join(' ').replace(/\s+/g, ' ')
+const pane = trial =>
+  trial.rows
+    .map(row => row.slice(33))
+    .join(' ')
+    .replace(/\s+/g, ' ')
+
+const PLAN = { kind: 'plan-made', tracks: ['pacelc'], date: '2027-01-08' }
+const [first, second] = course.index.tracks.find(({ id }) => id === 'pacelc').lessons
+
+test.each([
+  [60, 18],
+  [80, 24],
+  [100, 14],
+])('p in Progress makes a plan, and says what it takes, at %ix%i', (columns, rows) => {
+  const trial = homeOn(course, 0, [], { columns, rows }, ASCII).choose('progress').press('p')
+  expect(flat(trial)).toMatch(/Ready by Fri 15 Jan, in 14 days.*Tick the subjects/)
+  expect(trial.press('enter').model.notice).toMatch(/^First tick a subject/)
+  expect(flat(trial.press('3 - left right'))).toMatch(
+    /Fri 8 Jan, in 7 days.*\[x\] PACELC.*1 lesson a day, or up to \d+ minutes with the review\. From Thu 7 Jan, every idea comes back once more, in about 5 minutes a day\./,
+  )
+  expect([trial.press('enter').screen.kind, trial.events]).toEqual(['home', [PLAN]])
+  if (columns >= 80) expect(pane(trial)).toContain('PACELC on course')
+})
+
+test('a date that leaves no time is called what it is', () => {
+  const trial = homeOn(course, 0, []).choose('progress').press('p 2 4 - - -')
+  expect(flat(trial)).toMatch(/tomorrow.*12 lessons a day.*only on the day itself\. That is a lot/)
+})
+
+test("home shows today's share, which Continue and a lesson's end lead through", () => {
+  const trial = homeOn(course, 0, on(0, PLAN))
+  expect(pane(trial)).toContain(
+    `PACELC on course by Fri 8 Jan, in 7 days Today's share ${first.minutes} min ${first.title}`,
+  )
+  expect(trial.choose('continue').lesson.lesson.id).toBe(first.id)
+  const after = homeOn(course, 0, on(0, PLAN, ...takingLesson('cap/consistency'), ...takingLesson(first.id)))
+  expect(pane(after)).toContain('Nothing is left for today.')
+  expect(after.choose('continue').lesson.lesson.id).toBe(second.id)
+})
+
+test('a lesson that was opened since is not forced aside', () => {
+  const opened = takingLesson('cap/consistency')[0]
+  expect(homeOn(course, 0, on(0, PLAN, opened)).choose('continue').lesson.lesson.id).toBe('cap/consistency')
+  expect(homeOn(course, 0, on(0, opened, PLAN)).choose('continue').lesson.lesson.id).toBe(first.id)
+})
+
+test('somebody who stays away is told how far they are behind, and saving the plan again does not hide it', () => {
+  const trial = homeOn(course, 4, on(0, PLAN))
+  expect(pane(trial)).toContain('PACELC 2 lessons behind')
+  expect(trial.choose('progress').press('p enter').events).toEqual([])
+})
+
+test('a plan can be dropped, ends after its day, and is ignored if the course lacks its subjects', () => {
+  expect(pane(homeOn(course, 7, on(0, PLAN)))).toContain('Good luck. For a last look: netsplit notes pacelc')
+  const dropped = homeOn(course, 0, on(0, PLAN)).choose('progress').press('p d')
+  for (const trial of [
+    dropped,
+    homeOn(course, 8, on(0, PLAN)),
+    homeOn(course, 0, on(0, { ...PLAN, tracks: ['gone'] })),
+  ])
+    expect(flat(trial)).not.toMatch(/on course|behind|share/)
+})
+
+test('it is offered once, after the first round', () => {
+  const trial = homeOn(course, 1, on(0, ...takingLesson(first.id))).choose('review')
+  expect(flat(trial.press('] ] ]'))).toContain('Press p for a plan.')
+  expect(flat(trial.press('r ] ] ]'))).toMatch(/^(?!.*for a plan).*The round is over/)
+})
+
+test('a card in a round leads back to it, and saves no words', () => {
+  const played = { kind: 'reviewed', owner: first.id, item: course.lesson(first.id).quiz[0].id, outcome: 'wrong' }
+  const journal = [...on(0, PLAN, ...takingLesson(first.id), ...takingLesson(second.id)), ...on(1, played)]
+  const trial = homeOn(course, 2, journal).choose('review')
+  const digit = trial.screen.state.items.findIndex(({ form }) => form === 'card') + 1
+  expect(flat(trial.press(`${digit}`))).toMatch(/Explain it.*review, \d of \d/)
+  expect(flat(trial.press('q u o r u m enter').readOn().press('1 enter'))).toMatch(/Explain it Stale reads explained/)
+  expect(trial.events).toEqual([
+    { kind: 'reviewed', owner: first.id, item: expect.stringMatching(/^card:/), outcome: 'explained' },
+  ])
+})
