@@ -6,7 +6,8 @@
 // K, P, D and H stand for a key's whole list where an open goal would offer only its own faults, because the story and
 // the verdict have to be true under any fault.
 //
-// The page has played, its prediction is answered, or its puzzle is solved. All other lines are written by the test.
+// Between a machine's cases, enter is left out. The page has played, its prediction is answered, or its puzzle is
+// solved. All other lines are written by the test.
 
 import { runToCompletion } from '../../../../src/engine/kernel/sliced.ts'
 import { isScreenPlaying } from '../../../../src/tui/app/current-screen.ts'
@@ -51,6 +52,7 @@ const openWholeList = (trial, letter) => {
 }
 
 const takeStep = (trial, step) => {
+  while (trial.screen.state.task?.visit?.phase === 'case-over') playToStop(trial.press('enter'))
   if (step.startsWith('[')) return chooseRow(trial, step.slice(1, -1))
   return /^[KPDH]$/.test(step) ? openWholeList(trial, step.toLowerCase()) : trial.press(step)
 }
