@@ -3,6 +3,7 @@ import { statusOfRoute } from '../../../../src/course/learner/route-progress.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
 import { whereAnswerIsExplained, whereQuestionIsTaught } from '../../../../src/course/quiz/scores.ts'
 import {
+  cardsAfterStop,
   displayedRoutePageCount,
   estimateRouteMinutes,
   isStory,
@@ -97,11 +98,13 @@ describe.runIf(sweepsAreWhole).each(course.index.routes)('the route $id', route 
       expect(trial.rows[0]?.includes(`chapter ${chapter} done`), page.id).toBe(endsChapter)
       if (isAttack) trial.press('enter')
       else trial.goOn()
-      const { ask, advice, practice } = route.stops[chapter - 1]!
-      if (endsChapter && ask !== undefined) {
-        expect(textOn(trial)).toContain(ask)
-        expect(textOn(trial)).not.toContain(advice)
-        expect(textOn(trial.press('enter'))).toContain(advice)
+      const stop = route.stops[chapter - 1]!
+      const { practice } = stop
+      for (const { question, points } of endsChapter ? cardsAfterStop(stop, course.lesson(stop.lesson)) : []) {
+        expect(textOn(trial)).toContain(question)
+        expect(textOn(trial)).not.toContain(points[0])
+        trial.press('enter')
+        for (const point of points) expect(textOn(trial)).toContain(point)
         trial.press('enter')
       }
       for (const _ of endsChapter ? practice : []) {
