@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 /** The packages whose inner workings a stand-in relies on. */
 export const PINNED_VERSIONS = {
-  // ink-output replaces one of its files, and withoutDevtools edits two.
+  // ink-output and ink-sanitize each replace one of its files, and withoutDevtools edits two.
   ink: '8.0.0',
   // It needs only `writeFileSync` of atomically, and withoutSnap edits it. settings.ts relies on its writing through
   // `store` as it opens.
@@ -46,6 +46,9 @@ export const standIns = {
     initialOptions.inject = [standIn('lazy-segmenter').path]
     onResolve({ filter: /^atomically$/ }, () => standIn('atomically'))
     onResolve({ filter: /^\.\/output\.js$/ }, ({ importer }) => (isInk(importer) ? standIn('ink-output') : undefined))
+    onResolve({ filter: /^\.\/sanitize-ansi\.js$/ }, ({ importer }) =>
+      isInk(importer) ? standIn('ink-sanitize') : undefined,
+    )
     onResolve({ filter: /^yoga-layout$/ }, () => standIn('yoga'))
     onResolve({ filter: /^string-width$/ }, ({ importer }) => {
       const lazy = standIn('lazy-string-width')
