@@ -174,7 +174,7 @@ goals:
           - { text: No sale, truth: measure calls of bank = 0 }
         because:
           - { when: bank has charged=30, text: "The bank took her $30, but you never found out." }
-          - text: Your request never reached the bank, and nobody sent it again.
+          - text: Your request never reached the bank. Had only the answer been lost, she would have paid for nothing.
             truth: measure calls of bank = 0
       - say: no second charge
         when: alice invoked and not measure applied of bank >= 2

@@ -24,8 +24,8 @@ interface Memory {
   readonly trial: Trial
   /** By case: how it ended when the learner last saw it. */
   readonly endings: { readonly [caseIndex: number]: string }
-  /** The latest routine that has failed, and its case until the learner has seen that one pass. */
-  readonly lastTry: { readonly routine: readonly Rule[]; readonly caseIndex: number | null }
+  /** The rules of the routines that have failed, and the latest failure's case until the learner has seen it pass. */
+  readonly lastTry: { readonly rules: readonly Rule[]; readonly caseIndex: number | null }
   /** In a dilemma, the routines that have each kept a step which no later one has. */
   readonly horns: readonly TriedCase[]
 }
@@ -90,7 +90,7 @@ const judged = (memory: Memory, decided: number): JudgedVisit => {
   return {
     ...memory,
     horns,
-    lastTry: isWon ? { routine: [], caseIndex: null } : { routine, caseIndex },
+    lastTry: isWon ? { rules: [], caseIndex: null } : { rules: [...memory.lastTry.rules, ...routine], caseIndex },
     phase: 'judged',
     outcome: isWon ? 'won' : isFound ? 'dilemma-found' : 'lost',
     caseIndex,
@@ -106,7 +106,7 @@ const visitAt = (memory: Memory, decided: number): Visit => {
 
 /** Goes straight to a trial, as undo and the solution do. */
 export const visitOfTrial = (trial: Trial, earlier?: Visit): Visit => {
-  const fresh = { endings: {}, lastTry: { routine: [], caseIndex: null }, horns: [] }
+  const fresh = { endings: {}, lastTry: { rules: [], caseIndex: null }, horns: [] }
   return visitAt({ ...(earlier ? memoryOf(earlier) : fresh), trial }, trial.previous?.caseIndex ?? 0)
 }
 

@@ -44,6 +44,7 @@ describe('a fetched value by hand', () => {
 })
 
 it("the cache's box shows what a learner has just stored", () => {
-  const trial = new Trial(bundledCourse).openPage('scaling/caching', 'leases').press('2').play().press('3').play()
-  expect(trial.rows.join('\n')).toMatch(/sees \$12 +││ +\$12 +││.*\n.*10 s left/)
+  const trial = new Trial(bundledCourse).openPage('scaling/caching', 'leases').press('2').play()
+  trial.press('enter').play().press('3').play()
+  expect(trial.rows.join('\n')).toMatch(/sees \$12 +│┃ +\$12 +┃│.*\n.*10 s left/)
 })

@@ -131,6 +131,10 @@ describe('a machine that the learner operates', () => {
     expect(screenOf(trial)).not.toContain('a crash after')
   })
 
+  it('marks every choice that has failed, and not only the latest', () => {
+    expect(screenOf(played(openWorded(), '1 enter enter 3 1 enter'))).toContain('You tried 1 and 3.')
+  })
+
   it('goes back past a later choice that could not have helped', () => {
     const trial = played(openWorded(), '3 1 enter')
     expect(screenOf(trial)).toMatch(/✗ No email/)

@@ -17,6 +17,8 @@ export interface MachineParts {
   readonly isChoosing: boolean
 }
 
+/** What a screen with one pane keeps under the stage, for the reason. */
+const VERDICT_ROWS = 3
 const ALL_ROWS = Number.POSITIVE_INFINITY
 
 const panelsOfWords = (words: Words, columns: number): readonly PanelWithSection[] => {
@@ -48,7 +50,7 @@ const under = (top: PanelWithSection, panel: PanelWithSection): PanelWithSection
 })
 
 /**
- * A low screen may have to scroll the picture, so the result stands above it there. While the learner chooses, a
+ * Where the picture may have to scroll, the result stands above it. While the learner chooses, a
  * picture that would push the rows out of sight is left out.
  */
 export const stackAround = (
@@ -59,13 +61,16 @@ export const stackAround = (
 ): { readonly panels: readonly PanelWithSection[]; readonly isWhole: boolean } => {
   const columns = pictureColumnsOf(layout)
   const isLow = isPanel(layout)
-  const above = panelsOfWords(stacked(strip, isLow && result, layout.isTall && strip && [blankLine]), columns)
-  const below = panelsOfWords(paragraphs(!isLow && result, layout.sideColumns === 0 && rows), columns)
-  const needed = sum(
-    [...above, ...pictures, ...below].map(panel => (panel.isOptional ? 0 : panel.heightRange(columns).min)),
-  )
+  const partsWith = (isResultAbove: boolean) => ({
+    above: panelsOfWords(stacked(strip, isResultAbove && result, layout.isTall && strip && [blankLine]), columns),
+    below: panelsOfWords(paragraphs(!isResultAbove && result, layout.sideColumns === 0 && rows), columns),
+  })
+  const usual = partsWith(isLow)
+  const required = [...usual.above, ...pictures, ...usual.below].filter(({ isOptional }) => !isOptional)
+  const needed = sum(required.map(panel => panel.heightRange(columns).min))
   // Only beside the words, and not in a panel, do the choices have to share the picture's column.
   const fits = needed + (layout.isSideBySide && !isLow ? choiceRows : 0) <= layout.rows
+  const { above, below } = needed <= layout.rows - Number(!layout.isSideBySide) * VERDICT_ROWS ? usual : partsWith(true)
   const isWhole = fits || !isChoosing
   const [first, ...others] = [...(isWhole ? pictures : []), ...below]
   return {

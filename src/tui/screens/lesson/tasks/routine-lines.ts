@@ -1,6 +1,7 @@
 // The words of a machine's page: its checklist, its choices, and what it says about the cases.
 
 import { currentPageOf } from '../../../../course/play/page-position.ts'
+import { joinWithAnd } from '../../../../engine/kernel/join-words.ts'
 import type { GoalPart } from '../../../../engine/lab/definition/tasks.ts'
 import { breaksStep, isStepKept } from '../../../../engine/lab/tasks/trial.ts'
 import { choicesFrom, labelIn, type Twin } from '../../../../engine/player/machine/steps.ts'
@@ -20,9 +21,9 @@ import { solvedPaneOf } from './goal.ts'
 import { openChoiceOf, type RoutineState, settledVerdictOf } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
-/** What the learner chose here in the try that failed. */
-const lastChoiceOf = ({ lastTry, situation }: ChoosingVisit): string | undefined =>
-  lastTry.routine.find(rule => rule.situation === situation.id)?.choice
+/** Whether the learner has made this choice here before, in a try that failed. */
+const wasTried = ({ lastTry, situation }: ChoosingVisit, choice: string): boolean =>
+  lastTry.rules.some(rule => rule.situation === situation.id && rule.choice === choice)
 
 export const numberedControls = (state: RoutineState): readonly NumberedControl[] => {
   const visit = openChoiceOf(state)
@@ -32,15 +33,20 @@ export const numberedControls = (state: RoutineState): readonly NumberedControl[
   return choices.map(({ digit, choice }, index) => ({
     key: `${digit}${hasNumericOption(labels) ? ')' : ''}`,
     text: line(labels[index]!),
-    ...(choice === lastChoiceOf(visit) && { note: 'you tried this' }),
+    ...(wasTried(visit, choice) && { note: 'you tried this' }),
   }))
 }
 
 export const headingOfControls = (state: RoutineState, { glyph }: Theme): Words => {
   const visit = openChoiceOf(state)
   if (visit === null) return null
-  const last = numberedChoicesOf(visit.trial).find(({ choice }) => choice === lastChoiceOf(visit))
-  const question = line(last ? `You tried ${last.digit}. What do you do now? ` : 'What do you do? ', 'highlight')
+  const tried = numberedChoicesOf(visit.trial).flatMap(({ digit, choice }) =>
+    wasTried(visit, choice) ? `${digit}` : [],
+  )
+  const question = line(
+    tried.length > 0 ? `You tried ${joinWithAnd(tried)}. What now? ` : 'What do you do? ',
+    'highlight',
+  )
   return aloud([question], ({ columns }) => [
     [...question, ...line(glyph.horizontal.repeat(Math.max(0, columns - lineWidth(question) - 1)), 'dim')],
   ])
@@ -54,8 +60,8 @@ export const describePassedCases = ({ trial: { results, goal }, passedOver }: Ch
 
 /** `where` names the other case, or says "both". Nothing if a decision of this case alone may have done the harm. */
 export const sameViewWords = ({ shares }: Twin, where: string, { glyph }: Theme): Words => {
-  const view = `saw the same ${where === 'both' ? '' : 'as '}in ${where}`
-  const sentence = shares === 'all' ? `You ${view}, so you did the same.` : `Where you ${view}, you did the same.`
+  const view = `${shares === 'all' ? 'You' : 'At each choice, you'} saw the same ${where === 'both' ? '' : 'as '}in ${where}`
+  const sentence = `${view}, so you did the same.`
   return shares !== 'some' && wrapped(line(`${glyph.again} ${sentence}`, 'accent'))
 }
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { describeKeysToGoal } from '../../../../../src/cli/commands/teach/keys-to-goal.ts'
+import { resultInWords } from '../../../../../src/engine/player/routine-verdict.ts'
 import { numberedControls } from '../../../../../src/tui/screens/lesson/tasks/routine-lines.ts'
-import { situationOnPage } from '../../../../../src/tui/screens/lesson/tasks/routine-state.ts'
+import { shownCaseOf, situationOnPage } from '../../../../../src/tui/screens/lesson/tasks/routine-state.ts'
 import { plainText } from '../../../../../src/tui/terminal/line.ts'
 import { createTheme } from '../../../../../src/tui/terminal/theme.ts'
 import { stringWidth } from '../../../../../src/tui/terminal/width.ts'
@@ -17,12 +18,14 @@ const SCREENS = [
   [{ columns: 80, rows: 24 }, { unicode: false }],
 ]
 
-/** What the learner needs in order to decide, or to pick a case, and cannot see. */
+/** What the learner needs in order to decide, or to know how a case went, and cannot see. */
 export const hiddenOn = ({ lesson, rows }) => {
   const screen = rows.join('\n').replaceAll('\u00a0', ' ').replace(/ +/g, ' ')
   const controls = numberedControls(lesson).map(({ key, text }) => `${key} ${plainText(text)}`.trim())
   const headings = situationOnPage(lesson)?.rows.map(({ heading }) => heading) ?? []
-  return [...headings, ...controls].filter(text => !screen.includes(text))
+  const shown = lesson.task.visit.phase !== 'choosing' && shownCaseOf(lesson.task)
+  const result = shown ? [resultInWords(shown.trial, shown.caseIndex).slice(0, 20)] : []
+  return [...headings, ...controls, ...result].filter(text => !screen.includes(text))
 }
 
 const expectToFitEveryScreen = trial => {
