@@ -91,6 +91,7 @@ describe('a machine that the learner operates', () => {
     expect(screenOf(trial)).not.toContain('One email')
     expect(screenOf(trial.play())).toMatch(/✓ 1 no crash.*\? case 2.*✓ One email ━+ so far.*enter next case/s)
     expect(screenOf(trial)).not.toContain('a crash after')
+    expect(trial.words).toContain('○ Send exactly one email ◐ it is not lost ◐ it is not repeated')
     expect(trial.events.filter(({ kind }) => ['goal-reached', 'try-failed'].includes(kind))).toEqual([])
   })
 

@@ -89,7 +89,12 @@ const isStepMet = ({ trial, casesSeen }: JudgedVisit, step: GoalPart): boolean |
     ? false
     : isStepKept(trial, step) || undefined
 
-/** No step has a mark before the verdict, because that would tell what the machine cannot know. */
+const holdsSoFar = ({ task: { visit, motion } }: RoutineState, step: GoalPart): boolean =>
+  visit?.phase === 'case-over' &&
+  !motion &&
+  !visit.trial.results.slice(0, visit.caseIndex + 1).some(result => breaksStep(result, step))
+
+/** No step has a mark while a case is open, because that would tell what the machine cannot know. */
 const checklistOf = (state: RoutineState, theme: Theme) => {
   const { goal, isReached, motion } = state.task
   const visit = settledVerdictOf(state)
@@ -100,7 +105,9 @@ const checklistOf = (state: RoutineState, theme: Theme) => {
     mark: conditionMark((isReached && !motion && visit?.outcome !== 'lost') || undefined, theme),
     headline: goal.description,
     steps: goal.parts.map(part => ({
-      mark: conditionMark(visit ? isStepMet(visit, part) : undefined, theme),
+      mark: holdsSoFar(state, part)
+        ? line(`${theme.glyph.half} `)
+        : conditionMark(visit ? isStepMet(visit, part) : undefined, theme),
       description: part.description,
     })),
   }
