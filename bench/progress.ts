@@ -14,9 +14,11 @@ import { bareNodeMs } from './support/ratios.ts'
 const LIMIT = 7
 const SCREEN_LIMIT = 1
 const SCREEN = 'progress, from its key'
+const REVIEW = 'review, from its key'
 const LONG_JOURNAL_EVENTS = 28_500
 const RUNS = 21
 const KEY_END = '\x1b[F'
+const KEYS_TO_REVIEW = '\x1b[H\x1b[B'
 
 const homeWith = (events: readonly NewProgressEvent[]): string => {
   const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
@@ -37,12 +39,20 @@ const timesIn = async (home: string): Promise<{ readonly [name: string]: number 
   terminal.send('\r')
   await terminal.runUntil('Next (')
   const screenMs = performance.now() - keyMs
+  terminal.send('\x1b')
+  await terminal.runUntil('Look around')
+  terminal.send(KEYS_TO_REVIEW)
+  await terminal.runUntil('› Review')
+  const reviewKeyMs = performance.now()
+  terminal.send('\r')
+  await terminal.runUntil(/^ Review/)
+  const reviewMs = performance.now() - reviewKeyMs
   terminal.send('\x03')
   await terminal.exited
   const commandMs = performance.now()
   const { status } = spawnSync(process.execPath, [PROGRAM, 'progress'], { env: environmentIn(home) })
   if (status !== 0) throw new Error(`"netsplit progress" exited with ${status}`)
-  return { home: homeMs, [SCREEN]: screenMs, 'netsplit progress': performance.now() - commandMs }
+  return { home: homeMs, [SCREEN]: screenMs, [REVIEW]: reviewMs, 'netsplit progress': performance.now() - commandMs }
 }
 
 /** The runs take turns with `node -e 0`, so that a busy machine slows all alike. The first makes the code caches. */
@@ -59,7 +69,7 @@ export const main = async (): Promise<void> => {
     process.stdout.write(`${events.length} events; node -e 0 takes ${bareMs.toFixed(0)} ms\n`)
     for (const name of Object.keys(runs[0]!.times)) {
       const ms = median(runs.map(run => run.times[name]!))
-      const limit = name === SCREEN ? SCREEN_LIMIT : LIMIT
+      const limit = name === SCREEN || name === REVIEW ? SCREEN_LIMIT : LIMIT
       const verdict = `${(ms / bareMs).toFixed(1)} x node  ${ms <= limit * bareMs ? 'within' : 'OVER'} ${limit}`
       process.stdout.write(`  ${name.padEnd(24)}${ms.toFixed(0).padStart(6)} ms  ${verdict}\n`)
       if (ms > limit * bareMs) process.exitCode = 1
