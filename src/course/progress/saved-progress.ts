@@ -25,7 +25,7 @@ interface CachedProgress extends Pick<SavedProgress, 'progress' | 'eventCount'> 
 
 const CACHE_FILE = 'latest.progress'
 /** A shorter journal is read about as fast as the cache. */
-export const LONG_JOURNAL_BYTES = 2 ** 18
+export const LONG_JOURNAL_BYTES = 2 ** 16
 
 const identityOf = (file: string): string => {
   const { dev, ino, size, mtimeNs, ctimeNs } = statSync(file, { bigint: true })

@@ -74,9 +74,11 @@ it('with a damaged archive, Progress has its ideas, and an old mistake says once
   writeFileSync(join(home, 'progress.jsonl'), JSON.stringify(event))
   const args = [join(home, 'program', 'bin', 'netsplit.js')]
   const terminal = startTerminal({ command: process.execPath, args, env: { NETSPLIT_CONFIG_DIR: home } })
-  await terminal.runUntil('1 due today')
+  await terminal.runUntil('1 min today')
   terminal.send('\x1b[F\r')
-  await terminal.runUntil('›✗ CP or AP')
+  await terminal.runUntil('Linearizability')
+  terminal.send('\t')
+  await terminal.runUntil('What you have done')
   terminal.send('\r')
   await terminal.runUntil(/netsplit\s+again/)
   expect(terminal.screen().replace(/\s+/g, ' ').split(SENTENCE)).toHaveLength(2)
