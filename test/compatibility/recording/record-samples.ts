@@ -83,8 +83,12 @@ const learnerOf = async (folder, journal) => {
 
 const ideasOf = async (folder, journal) => {
   const { ideas } = jsonOf(await runIn(folder, ['progress', '--json'], { journal }))
-  const idsOf = wanted => ideas.filter(({ state }) => state === wanted).map(({ id }) => id)
-  return { met: idsOf('met'), earned: idsOf('earned') }
+  const idsOf = isWanted => ideas.filter(isWanted).map(({ id }) => id)
+  // Up to 2.0.0, an idea with something solved had the state `earned`.
+  return {
+    met: idsOf(({ state }) => state === 'met' || state === 'remembered'),
+    earned: idsOf(({ state, solved }) => state === 'earned' || (state !== 'unseen' && solved > 0)),
+  }
 }
 
 /** Those that a shell would pass on as they stand, and that end by themselves. */
