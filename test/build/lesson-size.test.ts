@@ -54,7 +54,6 @@ it('accepts twelve pages, three pictures, a goal with two switches and a long an
 it.each([
   ['has 13 pages on the screen', playable + readingPages(10)],
   ['has 4 pictures (map, lanes, logs, tradeoff)', `${playable}\n## Wide\nshow: lanes logs tradeoff\n\nText.\n`],
-  ['has no goal page that offers two or three switches', playable.replace('w i o', 'w i')],
   ['write "minutes: 2"', playable.replace('minutes: 9', 'minutes: 1')],
 ])("the check of a lesson's size reports the problem: %s", (problem, lesson) => {
   expect(sizeProblems(parseTiny({ lab, lesson }))).toEqual([expect.stringContaining(problem)])

@@ -102,6 +102,16 @@ export class Trial {
     return this
   }
 
+  /** Makes a machine's choices, parted by blanks, and goes on from each case to the next. */
+  operate(digits: string): this {
+    for (const digit of digits.split(' ')) {
+      this.press(digit).play()
+      for (let cases = 0; cases < 5 && this.lesson.task.visit.phase === 'case-over'; cases++)
+        this.readOn().press('enter').play()
+    }
+    return this
+  }
+
   get readsOn(): boolean {
     return this.rows.some(row => row.includes('enter read on'))
   }

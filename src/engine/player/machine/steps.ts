@@ -65,9 +65,8 @@ export interface Twin {
   readonly decision: { readonly situation: Situation; readonly label: string } | null
 }
 
-const rulesIn = (trial: Trial, caseIndex: number): readonly number[] => [
-  ...new Set(stepsIn(trial, caseIndex).flatMap(step => (step.kind === 'ruled' ? step.rule : []))),
-]
+const rulesIn = (trial: Trial, caseIndex: number): readonly number[] =>
+  stepsIn(trial, caseIndex).flatMap(step => (step.kind === 'ruled' ? step.rule : []))
 
 /** Of the first `count` cases, the one that has passed and looked most like the given one, if any did. */
 export const twinOf = (trial: Trial, caseIndex: number, count: number): Twin | null => {
@@ -89,5 +88,5 @@ export const twinOf = (trial: Trial, caseIndex: number, count: number): Twin | n
     label: labelIn(trial, trial.routine[rule]!.choice),
   }
   const shares = isSame ? 'all' : shared.length === own.length ? 'own' : 'some'
-  return { caseIndex: other, shares, decision: shared.length === 1 ? decision : null }
+  return { caseIndex: other, shares, decision: new Set(shared).size === 1 ? decision : null }
 }

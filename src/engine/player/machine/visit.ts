@@ -26,6 +26,8 @@ interface Memory {
   readonly endings: { readonly [caseIndex: number]: string }
   /** The rules of the routines that have failed, and the latest failure's case until the learner has seen it pass. */
   readonly lastTry: { readonly rules: readonly Rule[]; readonly caseIndex: number | null }
+  /** The rules to which trying again has led back, because they did the harm. */
+  readonly blamed: readonly Rule[]
   /** In a dilemma, the routines that have each kept a step which no later one has. */
   readonly horns: readonly TriedCase[]
 }
@@ -61,7 +63,13 @@ export interface Turn {
   readonly scenes: readonly CaseScene[]
 }
 
-const memoryOf = ({ trial, endings, lastTry, horns }: Memory): Memory => ({ trial, endings, lastTry, horns })
+const memoryOf = ({ trial, endings, lastTry, blamed, horns }: Memory): Memory => ({
+  trial,
+  endings,
+  lastTry,
+  blamed,
+  horns,
+})
 
 export const keptStepsOfHorns = ({ horns }: Pick<Memory, 'horns'>): readonly number[] => [
   ...new Set(horns.flatMap(({ trial }) => keptStepsOf(trial))),
@@ -106,8 +114,14 @@ const visitAt = (memory: Memory, decided: number): Visit => {
 
 /** Goes straight to a trial, as undo and the solution do. */
 export const visitOfTrial = (trial: Trial, earlier?: Visit): Visit => {
-  const fresh = { endings: {}, lastTry: { rules: [], caseIndex: null }, horns: [] }
+  const fresh = { endings: {}, lastTry: { rules: [], caseIndex: null }, blamed: [], horns: [] }
   return visitAt({ ...(earlier ? memoryOf(earlier) : fresh), trial }, trial.previous?.caseIndex ?? 0)
+}
+
+/** Goes back to one of the decisions of a routine that has failed. */
+export const visitOfRetry = (failed: JudgedVisit, decision: Trial): Visit => {
+  const blamed = [...failed.blamed, ...failed.trial.routine.slice(decision.routine.length).slice(0, 1)]
+  return visitOfTrial(decision, { ...failed, blamed })
 }
 
 const endingOf = (trial: Trial, caseIndex: number): string =>

@@ -343,7 +343,7 @@ describe('a first-time user', () => {
     expect(trial.rows[0]).not.toMatch(/\d/)
     expect(solveByKeys(trial).play().rows.at(-1)).toContain('next page')
     expect(trial.press('enter').rows[0]).not.toMatch(/\d/)
-    expect(trial.play().press('3').play().rows.at(-1)).toContain('choose a route')
+    expect(trial.play().operate('3').rows.at(-1)).toContain('choose a route')
     expect(trial.press('enter').choose('course').rows[0]).toMatch(/ 3\/\d/)
   })
 

@@ -41,7 +41,7 @@ it.each([
   ['2 2 1 3 2 1 1', "You remembered token 3, yet served South's write"],
   ['2 2 3', 'You refused a token that was not lower than yours'],
 ])('the database that chooses %s is told its mistake', (keys, mistake) => {
-  expect(textOf(after('a-number-for-each-lease', keys.split(' ')))).toContain(mistake)
+  expect(textOf(after('a-number-for-each-lease', []).operate(keys))).toContain(mistake)
 })
 
 it('shows the lost update without fenced reads, and then the remedy', () => {

@@ -22,7 +22,7 @@ it.each([
     expect(screen()).toContain(text)
   }
   const choose = label => {
-    goOnTo('What do you do')
+    goOnTo('pick a number')
     press(screen().match(new RegExp(`(\\d) [a-z, ]*${label}`))[1])
   }
 

@@ -100,7 +100,7 @@ describe('a machine that the learner operates', () => {
     expect(screenOf(trial)).not.toMatch(/came back|Two emails|✗ it is/)
     expect(screenOf(trial.play())).toMatch(/✗ Two emails ━/)
     expect(trial.words).toMatch(/✗ it is not repeated Case 2: a crash after one step .*✗ The message came back/)
-    expect(trial.words).toMatch(/↻ You saw the same as in case.1, so you did the same\./)
+    expect(trial.words).toMatch(/↻ All that you saw here, you also saw in case.1, so you did the same\./)
     expect(reached(trial)).toEqual([])
   })
 
@@ -134,6 +134,11 @@ describe('a machine that the learner operates', () => {
 
   it('marks every choice that has failed, and not only the latest', () => {
     expect(screenOf(played(openWorded(), '1 enter enter 3 1 enter'))).toContain('You tried 1 and 3.')
+  })
+
+  it('does not warn against a later choice that was only part of a failed try', () => {
+    const screen = screenOf(played(openWorded(), '3 1 enter enter 3'))
+    expect(screen).toMatch(/What do you do\?.*1 send the email \(as before\)/s)
   })
 
   it('goes back past a later choice that could not have helped', () => {

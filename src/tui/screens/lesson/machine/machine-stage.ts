@@ -6,10 +6,19 @@ import { toldStepsOf } from '../../../../engine/player/machine/steps.ts'
 import type { ChoosingVisit, JudgedVisit, TriedCase } from '../../../../engine/player/machine/visit.ts'
 import { stageRunAt } from '../../../../engine/player/stage-run.ts'
 import { storyViewOf } from '../../../stage/stage.ts'
-import { paragraphs, stacked, type Words } from '../../../widgets/prose/forms.ts'
+import { paragraphs, stacked, type Words, wrapped } from '../../../widgets/prose/forms.ts'
 import type { PageStage } from '../page-stage.ts'
 import { type OpenedRoutineTask, shownCaseOf } from '../tasks/routine-state.ts'
-import { nameBesideStrip, noteOfWin, resultOfCase, resultOfDilemma, resultRow, stripOfCases } from './case-lines.ts'
+import {
+  caseHeading,
+  hasOneCase,
+  nameBesideStrip,
+  noteOfWin,
+  resultOfCase,
+  resultOfDilemma,
+  resultRow,
+  stripOfCases,
+} from './case-lines.ts'
 import { type Motion, sessionInMotion } from './motion.ts'
 import { knowledgeWords, stepWords } from './step-lines.ts'
 
@@ -75,9 +84,14 @@ const judgedResultOf = ({ outcome, caseIndex }: JudgedVisit, shown: TriedCase): 
 
 const judgedStage = (visit: JudgedVisit, shown: TriedCase, usual: PageStage): PageStage => {
   const result = judgedResultOf(visit, shown)
-  return visit.outcome === 'dilemma-found'
-    ? liftedStage(shown, shown.caseIndex + 1, stacked(result, resultRow(resultOfDilemma(shown.trial))), usual)
-    : liftedStage(shown, visit.casesSeen, result, usual)
+  const stage = liftedStage(shown, visit.casesSeen, result, usual)
+  if (visit.outcome !== 'dilemma-found') return stage
+  // The two sides come from different tries, so no strip of cases fits both.
+  const strip = !hasOneCase(shown.trial) && wrapped(caseHeading(shown))
+  return {
+    ...stage,
+    machine: { ...stage.machine!, strip, result: stacked(result, resultRow(resultOfDilemma(shown.trial))) },
+  }
 }
 
 const stageInMotion = ({ visit }: OpenedRoutineTask, motion: Motion, usual: PageStage): PageStage => {

@@ -95,7 +95,7 @@ const picturesSideBySide = (pair: readonly TriedCase[], stage: PageStage, layout
 const sharedViewOf = (visit: JudgedVisit, theme: Theme): Words => {
   const { twin, outcome } = visit
   if (twin === null || twin.shares === 'some' || outcome === 'dilemma-found') return null
-  const sentence = sameViewWords(twin, 'both', theme)
+  const sentence = sameViewWords(visit, true, theme)
   if (twin.decision === null) return sentence
   const saw = wrapped(knowledgeLine(twin.decision.situation, theme), line('  You saw  ', 'dim'))
   return oneOf(

@@ -3,8 +3,9 @@
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { joinWithAnd } from '../../../../engine/kernel/join-words.ts'
 import type { GoalPart } from '../../../../engine/lab/definition/tasks.ts'
+import type { Rule } from '../../../../engine/lab/run/operator.ts'
 import { breaksStep, isStepKept } from '../../../../engine/lab/tasks/trial.ts'
-import { choicesFrom, labelIn, type Twin } from '../../../../engine/player/machine/steps.ts'
+import { choicesFrom, labelIn } from '../../../../engine/player/machine/steps.ts'
 import type { ChoosingVisit, JudgedVisit } from '../../../../engine/player/machine/visit.ts'
 import { numberedChoicesOf, resultInWords } from '../../../../engine/player/routine-verdict.ts'
 import { type Line, line, lineWidth } from '../../../terminal/line.ts'
@@ -21,9 +22,17 @@ import { solvedPaneOf } from './goal.ts'
 import { openChoiceOf, type RoutineState, settledVerdictOf } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
-/** Whether the learner has made this choice here before, in a try that failed. */
-const wasTried = ({ lastTry, situation }: ChoosingVisit, choice: string): boolean =>
-  lastTry.rules.some(rule => rule.situation === situation.id && rule.choice === choice)
+const isAmong = (rules: readonly Rule[], { situation }: ChoosingVisit, choice: string): boolean =>
+  rules.some(rule => rule.situation === situation.id && rule.choice === choice)
+
+const wasTried = (visit: ChoosingVisit, choice: string): boolean => isAmong(visit.blamed, visit, choice)
+
+/** A choice that was only part of a failed try may well be right, so its note must not sound like a warning. */
+const noteOn = (visit: ChoosingVisit, choice: string): Pick<NumberedControl, 'note'> => {
+  if (wasTried(visit, choice)) return { note: 'you tried this' }
+  const last = visit.lastTry.rules.findLast(rule => rule.situation === visit.situation.id)
+  return last?.choice === choice ? { note: 'as before' } : {}
+}
 
 export const numberedControls = (state: RoutineState): readonly NumberedControl[] => {
   const visit = openChoiceOf(state)
@@ -33,7 +42,7 @@ export const numberedControls = (state: RoutineState): readonly NumberedControl[
   return choices.map(({ digit, choice }, index) => ({
     key: `${digit}${hasNumericOption(labels) ? ')' : ''}`,
     text: line(labels[index]!),
-    ...(wasTried(visit, choice) && { note: 'you tried this' }),
+    ...noteOn(visit, choice),
   }))
 }
 
@@ -58,11 +67,15 @@ export const describePassedCases = ({ trial: { results, goal }, passedOver }: Ch
     .map(index => `Case ${index + 1} has ${results[index]!.kind}: ${goal.machine.cases[index]!.description}.`)
     .join(' ') || null
 
-/** `where` names the other case, or says "both". Nothing if a decision of this case alone may have done the harm. */
-export const sameViewWords = ({ shares }: Twin, where: string, { glyph }: Theme): Words => {
-  const view = `${shares === 'all' ? 'You' : 'At each choice, you'} saw the same ${where === 'both' ? '' : 'as '}in ${where}`
-  const sentence = `${view}, so you did the same.`
-  return shares !== 'some' && wrapped(line(`${glyph.again} ${sentence}`, 'accent'))
+/** Nothing if a decision of this case alone may have done the harm. */
+export const sameViewWords = ({ twin, caseIndex }: JudgedVisit, isBeside: boolean, { glyph }: Theme): Words => {
+  if (twin === null || twin.shares === 'some') return null
+  const other = `case\u00a0${twin.caseIndex + 1}`
+  const view =
+    twin.shares === 'all'
+      ? `You saw the same ${isBeside ? 'in both' : `as in ${other}`}`
+      : `All that you saw ${isBeside ? `in case ${caseIndex + 1}` : 'here'}, you also saw in ${other}`
+  return wrapped(line(`${glyph.again} ${view}, so you did the same.`, 'accent'))
 }
 
 /** One side of a dilemma, by the choices that set it apart from the others. */
@@ -134,7 +147,7 @@ export const routineChecklistLine = (state: RoutineState, theme: Theme): Line =>
 export const verdictPaneOf = (state: RoutineState, layout: Layout, theme: Theme): Words => {
   const visit = settledVerdictOf(state)
   if (visit === null) return null
-  const { trial, outcome, twin } = visit
+  const { trial, outcome } = visit
   const title = wrapped(line(currentPageOf(state).title, 'title'))
   const checklist = routineGoalWords(state, theme)
   if (outcome === 'won')
@@ -145,9 +158,6 @@ export const verdictPaneOf = (state: RoutineState, layout: Layout, theme: Theme)
       ? solvedPaneOf(state, horns, stacked(checklist, horns), layout)
       : paragraphs(title, checklist, horns)
   }
-  const story = stacked(
-    !hasOneCase(trial) && wrapped(caseHeading(visit)),
-    twin && sameViewWords(twin, `case\u00a0${twin.caseIndex + 1}`, theme),
-  )
+  const story = stacked(!hasOneCase(trial) && wrapped(caseHeading(visit)), sameViewWords(visit, false, theme))
   return layout.isLow ? oneOf(stacked(checklist, story), checklist) : spaced(title, checklist, story)
 }

@@ -13,6 +13,7 @@ import {
   keptStepsOfHorns,
   type Turn,
   type Visit,
+  visitOfRetry,
   visitOfTrial,
 } from '../../../../engine/player/machine/visit.ts'
 import { isPlaying } from '../../../../engine/player/playback-state.ts'
@@ -106,8 +107,10 @@ const retryOf = memoizeWeakly(
   (visit: JudgedVisit) => new SharedWork(findRetry(visit.trial, visit.caseIndex, keptStepsOfHorns(visit))),
 )
 
-export const withRetry = (state: Opened<JudgedVisit>): Opened =>
-  withTrial(state, runToCompletion(retryOf(state.task.visit).wait()))
+export const withRetry = (state: Opened<JudgedVisit>): Opened => {
+  const { visit } = state.task
+  return withTurn(state, { visit: visitOfRetry(visit, runToCompletion(retryOf(visit).wait())), scenes: [] })
+}
 
 const unfinishedChoicesOf = memoizeWeakly(({ trial, situation }: ChoosingVisit) =>
   situation.choices.map(choice => nextTrialOf(trial, choice)),
