@@ -137,8 +137,6 @@ fallacies/secure:
 fallacies/topology:
   a-name-not-an-address: ask-for-the-name
   the-next-tenant: look-who-answers
-fallacies/transport-cost:
-  the-same-profile-again: do-not-send-it-twice
 onward/raft:
   voters-compare-logs: the-highest-term
   the-last-entry-decides: the-longest-log

@@ -247,7 +247,7 @@ fallacies/transport-cost:
   A name under each comment (More): [cost of infrastructure]
   Cheap, and slow: ["fallacy 7: transport cost is zero", serialisation]
   You are the app: [caching]
-  The remedies: [differential update]
+  You are the API: [differential update]
 fallacies/homogeneous:
   It works in the office: ["fallacy 8: the network is homogeneous", heterogeneity]
   An MTU black hole: [MTU]

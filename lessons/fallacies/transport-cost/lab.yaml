@@ -4,13 +4,13 @@ nodes:
   app: { role: asker }
   orders: { role: asker }
   alice: { role: visitor }
+  carol: { role: visitor }
   bob: { role: visitor }
   api: { role: profiles }
   p1..p10: { role: asker }
 roles:
   asker: { protocol: api-client, kind: client, config: { servers: [api], many: true } }
-  visitor:
-    { protocol: api-client, kind: client, config: { servers: [api], conditional: true, cached: [profile, photo] } }
+  visitor: { protocol: api-client, kind: client, config: { servers: [api], conditional: true } }
   profiles:
     protocol: api
     config:
@@ -26,14 +26,14 @@ network:
   links:
     app|api: { latencyMs: 10 }
     p1..p10|api: { latencyMs: 10 }
-    alice,bob|api: { latencyMs: 20 }
+    alice,carol,bob|api: { latencyMs: 20 }
 untilMs: 800
 deadlineMs: 1500
 paceMsPerS: 80
 map:
   - "orders       api       app"
   - "bob                  alice"
-  - "p1"
+  - "p1                   carol"
 cards:
   profiles: ["{calls} calls"]
 words:
@@ -50,6 +50,7 @@ story:
   asks write: ""
   answered read: "{client} {loads|load} profile data"
   alice answered read: Alice sees the {key}
+  carol answered read: Carol sees the {key}
   answered write: Bob edits his profile
   stale-read: "{by} {gets|get} stale data"
 panels:
@@ -130,31 +131,43 @@ panels:
         lines:
           - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
             - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
-            - { text: shows profile, when: alice.read#1 ok }
-            - { text: has profile, tint: old }
-          - - { text: shows photo-2.jpg, when: api has profile=upload and alice.read#2 ok }
-            - { text: shows photo-1.jpg, when: alice.read#2 ok }
-            - { text: has photo-1.jpg, tint: old }
+            - { text: shows profile, when: alice.read ok key profile, anyRun: true }
+            - { text: has profile, tint: old, anyRun: true }
+          - - { text: shows photo-2.jpg, when: alice.read ok key upload, tint: lit, anyRun: true }
+            - { text: shows photo-1.jpg, when: alice.read ok key photo, anyRun: true }
+            - { text: has photo-1.jpg, tint: old, anyRun: true }
       - name: API
         node: api
         lines:
           - [{ text: new profile, when: bob ok, tint: lit }, same profile]
           - [{ text: photo-2.jpg, when: api has profile=upload, tint: lit }, photo-1.jpg]
     arrows:
+      - - from: app
+          to: API
+          label:
+            - { text: "profile changed?", when: ever (sent request like "GET profile if" from alice) }
+            - { text: get profile, when: ever (sent request like "GET profile" from alice) }
       - - from: API
           to: app
           label:
             - { text: "profile: 352 kB", when: ever (delivered reply like "200" to alice and not alice.read#2 invoked) }
+            - { text: "no: 1 kB", when: ever (delivered reply like "304" to alice and not alice.read#2 invoked) }
+      - - from: app
+          to: API
+          label:
+            - { text: get photo-2.jpg, when: ever (sent request like "GET upload" from alice) }
             - {
-                text: "profile: no change",
-                when: ever (delivered reply like "304" to alice and not alice.read#2 invoked),
+                text: "12 × photo changed?",
+                when: ever (sent request like "GET photo if" from alice and alice.read#13 invoked),
               }
+            - { text: "photo changed?", when: ever (sent request like "GET photo if" from alice) }
+            - { text: get photo-1.jpg, when: ever (sent request like "GET photo" from alice) }
       - - from: API
           to: app
           label:
             - { text: "photo: 352 kB", when: ever (delivered reply like "200" to alice and alice.read#2 invoked) }
-            - { text: 12 × no change, when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
-            - { text: "photo: no change", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
+            - { text: "12 × no: 12 kB", when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
+            - { text: "no: 1 kB", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
     gauges:
       - label: you pay for
         amount: { bytes: delivered reply to alice }
@@ -171,33 +184,78 @@ panels:
         lines:
           - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
             - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
-            - { text: shows profile, when: alice.read#1 ok }
-            - { text: has profile, tint: old }
-          - - { text: shows photo-2.jpg, when: api has profile=upload and alice.read#2 ok }
-            - { text: shows photo-1.jpg, when: alice.read#2 ok }
-            - { text: has photo-1.jpg, tint: old }
+            - { text: shows profile, when: alice.read ok key profile, anyRun: true }
+            - { text: has profile, tint: old, anyRun: true }
+          - - { text: shows photo-2.jpg, when: alice.read ok key upload, tint: lit, anyRun: true }
+            - { text: shows photo-1.jpg, when: alice.read ok key photo, anyRun: true }
+            - { text: has photo-1.jpg, tint: old, anyRun: true }
       - { name: API, node: api, lines: ["{fog}", "{fog}"] }
     arrows:
+      - - from: app
+          to: API
+          label:
+            - { text: "profile changed?", when: ever (sent request like "GET profile if" from alice) }
+            - { text: get profile, when: ever (sent request like "GET profile" from alice) }
       - - from: API
           to: app
           label:
             - { text: "profile: 352 kB", when: ever (delivered reply like "200" to alice and not alice.read#2 invoked) }
+            - { text: "no: 1 kB", when: ever (delivered reply like "304" to alice and not alice.read#2 invoked) }
+      - - from: app
+          to: API
+          label:
+            - { text: get photo-2.jpg, when: ever (sent request like "GET upload" from alice) }
             - {
-                text: "profile: no change",
-                when: ever (delivered reply like "304" to alice and not alice.read#2 invoked),
+                text: "12 × photo changed?",
+                when: ever (sent request like "GET photo if" from alice and alice.read#13 invoked),
               }
+            - { text: "photo changed?", when: ever (sent request like "GET photo if" from alice) }
+            - { text: get photo-1.jpg, when: ever (sent request like "GET photo" from alice) }
       - - from: API
           to: app
           label:
             - { text: "photo: 352 kB", when: ever (delivered reply like "200" to alice and alice.read#2 invoked) }
-            - { text: 12 × no change, when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
-            - { text: "photo: no change", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
+            - { text: "12 × no: 12 kB", when: ever (delivered reply like "304" to alice and alice.read#13 invoked) }
+            - { text: "no: 1 kB", when: ever (delivered reply like "304" to alice and alice.read#2 invoked) }
     gauges:
       - label: you pay for
         amount: { bytes: delivered reply to alice }
         unit: bytes
         tint: magenta
         max: [{ of: 15000, when: measure bytes of api <= 15000 }, 705000]
+  views:
+    kind: gauges
+    title: bytes sent for each view
+    gauges:
+      - label: 1. Alice
+        amount: { bytes: "delivered reply alice#1 to alice" }
+        value: { text: not yet, when: not alice.read#1 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: 2. Carol
+        amount: { bytes: "delivered reply carol#1 to carol" }
+        value: { text: not yet, when: not carol.read#1 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: 3. Alice
+        amount: { bytes: "delivered reply alice#2 to alice" }
+        value: { text: not yet, when: not alice.read#2 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: 4. Alice
+        amount: { bytes: "delivered reply alice#3 to alice" }
+        value: { text: not yet, when: not alice.read#3 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: 5. Carol
+        amount: { bytes: "delivered reply carol#2 to carol" }
+        value: { text: not yet, when: not carol.read#2 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: all views, when: alice.read#4 invoked }
+        amount: { bytes: "delivered reply to alice,carol" }
+        unit: bytes
+      - { label: CPU time, amount: fact cpu of api, unit: ms, max: 32, tint: lit }
   zones:
     kind: gauges
     title: the month's bill
@@ -230,13 +288,14 @@ knobs:
   who:
     label: who asks
     values:
-      app: { label: an app on the Internet, without: [orders, alice, bob, p1..p10] }
+      app: { label: an app on the Internet, without: [orders, alice, carol, bob, p1..p10] }
       pair:
         label: a service in the next zone
         zones: { zone A: [orders], zone B: [api] }
-        without: [app, alice, bob, p1..p10]
-      alice: { label: Alice's app, without: [app, orders, p1..p10] }
-      comments: { label: ten users, without: [app, orders, alice, bob] }
+        without: [app, alice, carol, bob, p1..p10]
+      alice: { label: Alice's app, without: [app, orders, carol, p1..p10], set: { visitor.cached: [profile, photo] } }
+      two: { label: Alice's and Carol's apps, without: [app, orders, p1..p10] }
+      comments: { label: ten users, without: [app, orders, alice, carol, bob] }
   fields:
     key: c
     label: fields
@@ -365,6 +424,7 @@ goals:
     knobs: { who: alice }
     start: read(alice profile)@300
     picture: visit-in-fog
+    endsOn: 1
     knows:
       you need: "{key}"
       your copy: "{copy}"
@@ -373,8 +433,8 @@ goals:
       use-copy: show your copy
       revalidate: download it if it has changed
     cases:
-      - { say: Bob has changed nothing, do: read(alice photo)@400, untilMs: 500 }
       - { say: Bob has a new photo, do: write(bob profile upload)@200 read(alice upload)@400, untilMs: 500 }
+      - { say: Bob has changed nothing, do: read(alice photo)@400, untilMs: 500 }
       - say: Alice reads 12 comments
         do: >-
           read(alice photo)@400 read(alice photo)@450 read(alice photo)@500 read(alice photo)@550
@@ -383,7 +443,6 @@ goals:
         untilMs: 1050
     passed:
       - { text: Alice sees the new photo, when: bob ok, truth: alice.read#2 ok and not see stale-read }
-      - { text: Up to date for 0 kB, when: measure fact calls of alice = 0 }
       - { text: Up to date for 1 kB, when: measure fact calls of alice = 1 }
       - { text: Up to date for 2 kB, truth: measure fact calls of alice = 2 }
     steps:
@@ -406,16 +465,72 @@ goals:
         truth: bob ok and see stale-read by alice
     tips:
       - Bob uploads a photo. Which of your two copies is now wrong?
-      - Even the answer "not changed" costs 1 kB. Can photo-1.jpg ever change?
+      - Even the answer "no change" costs 1 kB. Can photo-1.jpg ever change?
       - Ask whether the profile has changed. Show your copy of the photo.
     solution: choose(revalidate) choose(use-copy)
     wrong:
-      - do: choose(use-copy) choose(use-copy)
+      - do: choose(use-copy)
         because: Nobody tells an app of an edit.
         truth: see stale-read by alice
       - do: choose(revalidate) choose(revalidate)
         because: Each question about the photo costs 1 kB, and the answer is always the same.
         truth: measure fact calls of alice = 13
+  - id: compress-once
+    say: Cheap and fresh
+    why: You compressed each version once, and sent it only to apps that lacked it.
+    you: api
+    knobs: { who: two }
+    start: >-
+      read(alice profile)@10 read(carol profile)@100 read(alice profile)@200
+      write(bob profile)@300 read(alice profile)@400 read(carol profile)@500
+    picture: views
+    knows:
+      the profile is at: "{version}"
+      this app's ETag: ["{tag}", "none: it has no copy"]
+      you have kept: ["{kept}, compressed", nothing]
+    choices:
+      send: send it uncompressed
+      compress: compress it, send it and keep it
+      send-kept: send what you have kept
+      not-modified: answer "not modified"
+    cases: [{ say: Bob edits once, untilMs: 600 }]
+    passed: { text: Nothing was done twice, truth: measure bytes of api <= 480000 and measure fact cpu of api <= 15 }
+    steps:
+      - say: no view is outdated
+        when: not see stale-read
+        harm: { text: Bob's edit goes unseen, truth: bob ok and see stale-read }
+        because:
+          text: After Bob's edit the profile is at v1, but you left an app with v0.
+          truth: bob ok and see stale-read
+      - say: at most 500 kB
+        when: measure ok of alice,carol = 5 and measure bytes of api <= 500000
+        harm:
+          - { text: 352 kB for one view, when: ever (api shows step=send) }
+          - { text: A needless download, truth: not ever (api shows step=not-modified) }
+        because:
+          - when: measure bytes of api >= 700000
+            text: An uncompressed profile takes three times the bytes.
+            truth: ever (api shows step=send)
+          - text: Alice's ETag named the current version, so she already had what you sent.
+            truth: measure ok of alice,carol = 5 and not ever (api shows step=send or api shows step=not-modified)
+      - say: at most 15 ms of CPU
+        when: measure fact cpu of api <= 15
+        harm: { text: The same work done twice, truth: measure fact cpu of api >= 16 }
+        because:
+          text: You had already compressed that version and kept it. Each time costs another 6 ms.
+          truth: measure fact cpu of api >= 16
+    tips:
+      - Does this app need any bytes at all? If so, do you have them ready?
+      - Compare the profile's version first with the app's ETag, and then with what you have kept.
+      - If the ETag is current, answer "not modified". If what you have kept is current, send that. Otherwise compress.
+    solution: choose(compress) choose(send-kept) choose(not-modified) choose(compress) choose(send-kept)
+    wrong:
+      - do: choose(compress) choose(send-kept) choose(not-modified) choose(send-kept) choose(send-kept)
+        because: What you had kept was v0. An edit makes it useless, so compress again.
+        truth: see stale-read by alice
+      - do: choose(compress) choose(compress) choose(not-modified) choose(compress) choose(compress)
+        because: You compressed a version that you had already compressed and kept.
+        truth: measure fact cpu of api >= 24
   - id: big-bill
     say: Run up a bill of $700
     why: Each 20-byte name now arrives in a profile of 351 kB. No test fails, and only the bill shows the waste.
@@ -443,15 +558,20 @@ results:
     outlivesCrash: true
     on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, next-door]
   - { say: Longest wait, wait: app, on: [or-make-it-smaller] }
-  - { say: The API sends, is: "{bytes of api|bytes}", outlivesCrash: true, on: [do-not-send-it-twice] }
+  - {
+      say: The API sends,
+      is: "{bytes of api|bytes}",
+      outlivesCrash: true,
+      on: [do-not-send-it-twice, the-same-profile-again],
+    }
   - say: CPU time
     is: [{ text: count was reset, when: api is up and ever (api is down and did crash) }, "{fact cpu of api|ms}"]
-    on: [send-less]
+    on: [send-less, the-same-profile-again]
   - {
       say: Stale views,
-      is: [{ text: "{stale-reads} of {ok of alice}", when: alice ok }, none loaded],
+      is: [{ text: "{stale-reads} of {ok of alice,carol}", when: "alice,carol ok" }, none loaded],
       outlivesCrash: true,
-      on: [do-not-send-it-twice],
+      on: [do-not-send-it-twice, the-same-profile-again],
     }
   - say: Views loaded
     served: clients.read
@@ -473,10 +593,10 @@ whatIf:
       why: These requests are for only ten profiles, and each is now compressed once. The bill stays low, and the long queue is gone.
       truth: measure cost <= 268 and measure latency max <= 50
   do-not-send-it-twice:
-    - ask: What if Bob has edited his profile?
-      change: write(bob profile)@100
-      why: An ETag saves bytes only while the profile stays the same. After any edit, however small, the API sends all of it again.
-      truth: measure bytes of api >= 352000 and measure stale-reads = 0
+    - ask: What if Alice opens the profile again?
+      change: read(alice profile)@450
+      why: The app has kept the new version, and sends its ETag. So this view costs 1 kB, until Bob's next edit.
+      truth: alice.read#3 ok and measure bytes of api >= 706000 and measure bytes of api <= 706500
 
 claims:
   - id: further-views
@@ -487,6 +607,10 @@ claims:
         read(alice profile)@10 read(alice profile)@100 read(alice profile)@200
         read(alice profile)@300 read(alice profile)@400 read(alice profile)@500
     expect: measure ok of alice = 6 and measure bytes of api = 6000
+  - id: no-change
+    say: Asking whether the photo has changed costs 1 kB.
+    run: { knobs: { who: alice }, do: read(alice photo)@10 }
+    expect: alice.read ok and measure bytes of api = 1000
   - id: plain-wait
     say: Without compression, the longest wait is 25 ms.
     run: { untilMs: 400 }
@@ -537,7 +661,7 @@ claims:
 handsOn:
   messages: { request from bob: edit, request: request }
   people:
-    - on: [do-not-send-it-twice]
+    - on: [do-not-send-it-twice, the-same-profile-again]
       keys:
         - { key: r, do: read(alice profile), label: view the profile }
         - { key: w, do: write(bob profile), label: Bob edits it }

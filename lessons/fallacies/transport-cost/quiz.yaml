@@ -65,11 +65,11 @@ items:
       - say: It rises sixfold
         why: There are six pairs of data centres instead of one, but they share the same calls.
   - id: cheaper-and-fresh
-    page: do-not-send-it-twice
+    page: the-same-profile-again
     explainedIn: remedies
     assumed: Sending the whole profile every time assumes that traffic is free.
     kind: multiple
-    stem: An app shows profiles that people edit. What makes the bill smaller and never shows a stale profile?
+    stem: An app shows profiles that people edit. Its API can send a whole profile, or a delta with only the edits. What makes the bill smaller and never shows a stale profile?
     misconceptions: [packing-data-is-free]
     options:
       - say: projection
@@ -102,7 +102,7 @@ items:
       - say: nothing, as it is cached
         why: The browser has asked whether its copy is current, so the server has to answer.
   - id: fresh-and-small
-    page: do-not-send-it-twice
+    page: the-same-profile-again
     assumed: The screen assumed that downloading the same report again costs nothing.
     optional: true
     kind: single

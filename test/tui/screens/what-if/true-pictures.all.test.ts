@@ -22,6 +22,7 @@ it.each([
   ['failures/crash', 'no-allergy-known', 'read(bob allergy)@3801', /Bob asks n2.*again\?/s],
   ['fallacies/administrator', 'four-owners', 'cut(bank)@171.202 heal(bank)@120171.202', /1 s stands for an hour/],
   ['fallacies/transport-cost', 'or-make-it-smaller', 'hold(api>app#4)@when(sent api>app#4)', /slowest .* timed out/],
+  ['fallacies/transport-cost', 'the-same-profile-again', 'cut(api|carol)@50', /2\. Carol \S+ not yet/],
   [
     'challenges/non-determinism',
     'two-guards',
@@ -55,8 +56,8 @@ it('does not count a dead office among those that know', () => {
 })
 
 it('adds up the cost of more views than the page has', () => {
-  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice profile)@960')).toMatch(
-    /you pay for.* 2 kB/,
+  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice profile)@450')).toMatch(
+    /you pay for.* 705 kB/,
   )
 })
 
