@@ -422,7 +422,7 @@ fallacies/transport-cost/lesson.md:
     {
       tried: "Node 20.20.2 behind nginx 1.31.1; Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2",
       test: transport-cost,
-      hash: "9217d3ba",
+      hash: "7b0388c5",
     }
 onward/game-day/lesson.md:
   It has the cause hints: { notAdvice: It names a flag of netsplit }

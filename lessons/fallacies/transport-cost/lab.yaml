@@ -130,7 +130,10 @@ panels:
         node: alice
         lines:
           - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
-            - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
+            - {
+                text: shows new profile,
+                when: 'ever (delivered reply like "200" to alice and bob ok) and alice.read#1 ok and not bob.write#2 ok',
+              }
             - { text: shows profile, when: alice.read ok key profile, anyRun: true }
             - { text: has profile, tint: old, anyRun: true }
           - - { text: shows photo-2.jpg, when: alice.read ok key upload, tint: lit, anyRun: true }
@@ -140,7 +143,7 @@ panels:
         node: api
         lines:
           - [{ text: new profile, when: bob ok, tint: lit }, same profile]
-          - [{ text: photo-2.jpg, when: api has profile=upload, tint: lit }, photo-1.jpg]
+          - [{ text: photo-2.jpg, when: ever (api has profile=upload), tint: lit }, photo-1.jpg]
     arrows:
       - - from: app
           to: API
@@ -183,7 +186,10 @@ panels:
         node: alice
         lines:
           - - { text: shows old profile, latest: see stale-read by alice, tint: bad }
-            - { text: shows new profile, when: 'ever (delivered reply like "200" to alice and bob ok)' }
+            - {
+                text: shows new profile,
+                when: 'ever (delivered reply like "200" to alice and bob ok) and alice.read#1 ok and not bob.write#2 ok',
+              }
             - { text: shows profile, when: alice.read ok key profile, anyRun: true }
             - { text: has profile, tint: old, anyRun: true }
           - - { text: shows photo-2.jpg, when: alice.read ok key upload, tint: lit, anyRun: true }
@@ -433,7 +439,11 @@ goals:
       use-copy: show your copy
       revalidate: download it if it has changed
     cases:
-      - { say: Bob has a new photo, do: write(bob profile upload)@200 read(alice upload)@400, untilMs: 500 }
+      - {
+          say: Bob has a new photo,
+          do: write(bob profile upload)@200 read(alice upload)@when(alice.read ok),
+          untilMs: 500,
+        }
       - { say: Bob has changed nothing, do: read(alice photo)@400, untilMs: 500 }
       - say: Alice reads 12 comments
         do: >-
