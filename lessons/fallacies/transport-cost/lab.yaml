@@ -87,6 +87,7 @@ panels:
   bill:
     kind: gauges
     title: what it costs
+    aside: { text: bytes for each view, when: knob who=two }
     gauges:
       - label: { text: profile, when: knob who=app and knob gzip=no and measure ok = 0 }
         unit: bytes
@@ -120,7 +121,36 @@ panels:
         max: 500
         value: { text: timed out, when: measure unknown >= 1, tint: bad }
         tint: bad
-      - { label: the bill, amount: cost, unit: usd, max: 800 }
+      - { label: { text: the bill, when: not knob who=two }, amount: cost, unit: usd, max: 800 }
+      - label: { text: 1. Alice, when: knob who=two }
+        amount: { bytes: "delivered reply alice#1 to alice" }
+        value: { text: not yet, when: not alice.read#1 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: 2. Carol, when: knob who=two }
+        amount: { bytes: "delivered reply carol#1 to carol" }
+        value: { text: not yet, when: not carol.read#1 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: 3. Alice, when: knob who=two }
+        amount: { bytes: "delivered reply alice#2 to alice" }
+        value: { text: not yet, when: not alice.read#2 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: 4. Alice, when: knob who=two }
+        amount: { bytes: "delivered reply alice#3 to alice" }
+        value: { text: not yet, when: not alice.read#3 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: 5. Carol, when: knob who=two }
+        amount: { bytes: "delivered reply carol#2 to carol" }
+        value: { text: not yet, when: not carol.read#2 ok, tint: old, anyRun: true }
+        unit: bytes
+        max: 353000
+      - label: { text: all views, when: knob who=two and alice.read#4 invoked }
+        amount: { bytes: "delivered reply to alice,carol" }
+        unit: bytes
+      - { label: { text: CPU time, when: knob who=two }, amount: fact cpu of api, unit: ms, max: 32, tint: lit }
   # Alice's first read is of the profile, and all later ones are of a photo.
   visit:
     kind: path
@@ -229,39 +259,6 @@ panels:
         unit: bytes
         tint: magenta
         max: [{ of: 15000, when: measure bytes of api <= 15000 }, 705000]
-  views:
-    kind: gauges
-    title: bytes sent for each view
-    gauges:
-      - label: 1. Alice
-        amount: { bytes: "delivered reply alice#1 to alice" }
-        value: { text: not yet, when: not alice.read#1 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: 2. Carol
-        amount: { bytes: "delivered reply carol#1 to carol" }
-        value: { text: not yet, when: not carol.read#1 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: 3. Alice
-        amount: { bytes: "delivered reply alice#2 to alice" }
-        value: { text: not yet, when: not alice.read#2 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: 4. Alice
-        amount: { bytes: "delivered reply alice#3 to alice" }
-        value: { text: not yet, when: not alice.read#3 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: 5. Carol
-        amount: { bytes: "delivered reply carol#2 to carol" }
-        value: { text: not yet, when: not carol.read#2 ok, tint: old, anyRun: true }
-        unit: bytes
-        max: 353000
-      - label: { text: all views, when: alice.read#4 invoked }
-        amount: { bytes: "delivered reply to alice,carol" }
-        unit: bytes
-      - { label: CPU time, amount: fact cpu of api, unit: ms, max: 32, tint: lit }
   zones:
     kind: gauges
     title: the month's bill
@@ -493,7 +490,7 @@ goals:
     start: >-
       read(alice profile)@10 read(carol profile)@100 read(alice profile)@200
       write(bob profile)@300 read(alice profile)@400 read(carol profile)@500
-    picture: views
+    picture: bill
     knows:
       the profile is at: "{version}"
       this app's ETag: ["{tag}", "none: it has no copy"]
@@ -612,11 +609,11 @@ claims:
   - id: further-views
     say: Further views of an unchanged profile cost only their 1 kB of headers.
     run:
-      knobs: { who: alice }
+      knobs: { who: two }
       do: >-
         read(alice profile)@10 read(alice profile)@100 read(alice profile)@200
         read(alice profile)@300 read(alice profile)@400 read(alice profile)@500
-    expect: measure ok of alice = 6 and measure bytes of api = 6000
+    expect: measure ok of alice = 6 and measure bytes of api >= 357000 and measure bytes of api <= 357100
   - id: no-change
     say: Asking whether the photo has changed costs 1 kB.
     run: { knobs: { who: alice }, do: read(alice photo)@10 }
