@@ -141,6 +141,13 @@ describe('a machine that the learner operates', () => {
     expect(screen).toMatch(/What do you do\?.*1 send the email \(as before\)/s)
   })
 
+  it('keeps the choices before the one that did the harm', () => {
+    const trial = new Trial(bundledCourse).openPage('cap/partition-tolerance', 'be-oslo').operate('1 1')
+    const [first] = routineOf(trial)
+    expect(routineOf(trial.press('enter'))).toEqual([first])
+    expect(screenOf(trial)).toMatch(/✓ (case )?1.*▸ (case )?2.*You tried 1/s)
+  })
+
   it('goes back past a later choice that could not have helped', () => {
     const trial = played(openWorded(), '3 1 enter')
     expect(screenOf(trial)).toMatch(/✗ No email/)
