@@ -181,12 +181,12 @@ failures/proof-of-work:
   Safer, never final: [finality]
 fallacies/reliable:
   One click, three layers: ["fallacy 1: the network is reliable"]
+  The eight fallacies: [fallacies of distributed computing]
   27 calls, 27 charges: [retry amplification]
   27 calls, 27 charges (More): [packet loss]
   A queue that keeps growing: [metastable failure]
   You are orders: [retry budget]
-  Stop calling: [circuit breaker]
-  The remedies: [fallacies of distributed computing, fallback, graceful degradation]
+  The remedies: [circuit breaker, fallback, graceful degradation]
 fallacies/backoff:
   Exponential backoff: [exponential backoff]
   Breaking news: [thundering herd]

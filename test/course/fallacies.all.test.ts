@@ -84,9 +84,17 @@ test("the track's own questions bring in the glossary's jargon in brackets", () 
 
 test('the rule that the summary gives for retries is the one that wins', () => {
   const afterError = key =>
-    new Trial(course).openPage('fallacies/reliable', 'be-the-gateway').play().press('1').play().press(key).play().words
-  expect(afterError('2')).toContain('✓ Retry only where it helps')
-  expect(afterError('1')).toContain('✗ at most 3 bank calls')
+    new Trial(course)
+      .openPage('fallacies/reliable', 'be-the-gateway')
+      .play()
+      .press('1')
+      .play()
+      .press('enter')
+      .play()
+      .press(key)
+      .play()
+  expect(afterError('2').press('enter').play().words).toContain("✓ Handle Alice's payment")
+  expect(afterError('1').words).toContain('✗ a sick bank is not swamped')
 })
 
 test.each([
