@@ -36,6 +36,7 @@ panels:
       - label: attempts
         marks: [{ when: sent request from alice, text: "" }]
       - label: Alice
+        for: alice
         bar: { text: waits, when: alice open, tint: cyan }
         marks: [{ outcome: ok, text: news, sign: ok }, { outcome: unknown, text: gives up, sign: bad }]
       - label: API
@@ -86,7 +87,7 @@ predictions:
 
 goals:
   - id: choose-the-waits
-    say: Outlast any of them
+    say: Get Alice the news
     why:
       text: Your first wait was short, in case the outage was too. A later one was longer, to make your attempts last.
       truth:
@@ -110,14 +111,18 @@ goals:
       - { say: down for 0.4 s, do: restart(api)@400, untilMs: 800 }
       - { say: down for 1.5 s, do: restart(api)@1500, untilMs: 3000 }
       - { say: down for 4 s, do: restart(api)@4000, untilMs: 8000 }
+    endsOn: 3
+    passed: { text: Alice has the news, truth: alice ok }
     steps:
       - say: the 5 attempts are enough
         when: alice invoked and not measure lost >= 5
+        harm: { text: Out of attempts, truth: measure lost >= 5 }
         because:
           text: Your last attempt came before the API was back.
           truth: measure lost >= 5
-      - say: Alice waits at most twice as long as the outage
+      - say: she waits at most twice as long as the outage
         when: alice ok or measure lost >= 5
+        harm: { text: Alice waits too long, truth: api is up and not alice returned }
         because:
           text: The API was back, but you were still waiting. Nothing wakes you early.
           truth: api is up and not alice returned
@@ -130,29 +135,32 @@ goals:
       - { do: choose(retry) choose(retry) choose(retry) choose(retry), because: Five attempts last only 1 s. }
       - { do: choose(retry-after 2000), because: Two seconds are too long for a short outage., truth: measure lost = 1 }
   - id: one-rule-for-all
-    say: Break up the herd
+    say: Get all 32 the news
     why: The API serves 40 requests a second, so it needs 0.7 s for the other 28 phones. You spread them over about that long.
     you: phones
+    picture: herd
     knows:
       the API: gave no answer in 0.2 s
     choices:
-      retry-after 500: wait exactly 0.5 s
       retry-after 1000: wait exactly 1 s
       retry-within 50: wait a random time, up to 0.05 s
       retry-within 1000: wait a random time, up to 1 s
       retry-within 6000: wait a random time, up to 6 s
     cases: [{ say: 32 phones call at once }]
+    passed: { text: The herd is broken up, truth: measure ok >= 32 and measure messages of phones <= 90 }
     steps:
       - say: at most 90 requests
         when: phones invoked and measure messages of phones <= 90
+        harm: { text: The API is flooded, truth: measure messages of phones >= 91 }
         now: "{messages of phones}"
         because:
           - when: ever (phones shows step="retry-within 50")
             text: In 0.05 s the API finishes only two requests, so the phones still came too close together.
           - text: All phones waited equally long, so they came back together.
-            truth: ever (phones shows step="retry-after 500" or phones shows step="retry-after 1000")
+            truth: ever (phones shows step="retry-after 1000")
       - say: all served in 3 s
         when: measure ok >= 32 and measure latency max <= 3000
+        harm: { text: Some wait over 3 s, truth: measure latency max >= 3001 }
         because: The phones came one by one, but the API stood idle for most of the time.
     tips:
       - If all phones wait equally long, when do they come back?
