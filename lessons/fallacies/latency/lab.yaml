@@ -148,6 +148,11 @@ knobs:
         # Two answers that leave together then arrive together.
         network: { bandwidth: null }
         set: { alice.parts: [account, ads, cart, product after cart, seller after product], alice.callsInFlight: 2 }
+      empty-cart:
+        label: three parts
+        without: [bob, carol, dave, cdn]
+        network: { bandwidth: null }
+        set: { alice.parts: [account, ads, cart], alice.callsInFlight: 2 }
       nearby: { label: "1,000 prices, next door", without: [bob, dave, cdn] }
       tea: { label: one price from a CDN, without: [carol], set: { alice.items: 1, alice.servers: [cdn] } }
   lookup:
@@ -238,7 +243,7 @@ goals:
   - id: chain-first
     say: Load the cart page
     why:
-      text: You kept the chain moving, and fetched the account and the ads alongside it.
+      text: You asked for the cart at once, because other calls may have to wait for it.
       truth: measure latency of alice <= 451
     you: alice
     knobs: { what: parts }
@@ -252,10 +257,20 @@ goals:
       ask product: ask for the product
       ask seller: ask for the seller
       wait: wait for an answer
-    cases: [{ say: a round trip takes 150 ms, untilMs: 800 }]
+    cases:
+      - { say: her cart is empty, knobs: { what: empty-cart }, untilMs: 800 }
+      - { say: her cart holds a product, untilMs: 800 }
+    endsOn: 2
+    passed:
+      - { text: Loaded in 300 ms, when: measure latency of alice <= 301 }
+      - { text: Loaded in 450 ms, truth: measure latency of alice >= 450 and measure latency of alice <= 451 }
     steps:
       - say: it takes under 500 ms
         when: alice.read ok and measure latency of alice max <= 500
+        harm:
+          - { text: The page never loads, when: not alice.read ok }
+          - { text: The page takes 750 ms, when: measure latency of alice >= 750 }
+          - { text: The page takes 600 ms, truth: measure latency of alice >= 600 and measure latency of alice <= 601 }
         because:
           - when: measure messages of alice = 0
             text: You had made no call yet, so no answer could come.
@@ -264,13 +279,16 @@ goals:
             truth: alice shows step=wait
           - when: measure latency of alice max >= 700
             text: Each call waited for the one before, so five calls took five round trips.
-          - text: That took four round trips. The chain alone needs three, so start it first and never let it wait.
+          - when: not alice shows step="ask cart" before 100
+            text: The cart left late, and only its answer names the product, which names the seller. That made four round trips.
+            truth: measure latency of alice >= 600 and measure latency of alice <= 601
+          - text: That was four round trips. Three are enough, if the other calls go alongside cart, product and seller.
             truth: measure latency of alice >= 600 and measure latency of alice <= 601
     tips:
       - How many round trips does the seller need, at the very least?
       - Cart, product and seller take three round trips, so the cart has to leave in the first. The others can go alongside.
-      - Ask for the cart and the account. Then for the product and the ads, and then for the seller.
-    solution: choose(ask cart) choose(ask account) choose(ask product) choose(ask ads) choose(ask seller)
+      - Ask for the cart first, and for the product and the seller as soon as you can. Never wait while you can ask.
+    solution: choose(ask cart) choose(ask account) choose(ask ads) choose(ask product) choose(ask ads) choose(ask seller)
     wrong:
       - do: choose(ask account) choose(ask ads) choose(ask cart) choose(ask product) choose(ask seller)
         because: The cart had to wait for the second round trip, and the product and the seller needed two more.
@@ -308,7 +326,9 @@ goals:
       - { knobs: { lookup: slow, flight: all }, do: r@0, because: "Quick, but one visitor floods the shop." }
   - id: be-the-cdn
     say: Answer four visits
-    why: Dave shared Alice's call, and her second visit took only 10 ms.
+    why:
+      text: Dave shared Alice's call, and her second visit took only 10 ms.
+      truth: ever (cdn shows step=join) and alice.read#2 ok before 30020
     you: cdn
     knobs: { what: tea }
     start: write(bob page "$3")@0 r@50 v@100 r@30000 v@90000
@@ -322,20 +342,26 @@ goals:
       serve: answer from your copy
     cases:
       - { say: the price stays at $3, untilMs: 91000 }
-      - { say: it rises to $4 after 10 s, do: w@10000, untilMs: 91000 }
+      - { say: the price rises after 10 s, do: w@10000, untilMs: 91000 }
+    endsOn: 2
+    passed:
+      - { text: "Four visits, one call", when: measure fact fetches of cdn = 1 }
+      - { text: "Four visits, two calls", truth: measure fact fetches of cdn = 2 }
     steps:
-      - say: at most 2 calls, one at a time
+      - say: at most 2 calls to the shop
         when: measure ok of alice,dave = 4 and measure fact fetches of cdn <= 2
+        harm: { text: Too many calls, truth: measure fact fetches of cdn >= 3 }
         because:
-          text: Your copy was recent enough, but you made Alice wait for the shop.
-          truth: measure fact fetches of cdn >= 3
-      - say: at most 60 s out of date
+          - when: measure fact fetches of cdn >= 2 before 1000
+            text: When Dave first came, the price was already on its way, but you asked for it again.
+          - text: At 30 s your copy was recent enough, but you made Alice wait for the shop.
+            truth: alice.read#2 ok and not alice.read#2 ok before 30020
+      - say: no price is over 60 s out of date
         when: not measure staleness max >= 60001
-        because: Nobody told you of the new price, so Dave's was 80 s out of date.
-    lost:
-      - when: measure fact fetches of cdn >= 2 before 1000
-        because: You asked the shop for a price that was already on its way.
-        breaks: 1
+        harm: { text: Dave sees an old price, truth: see stale-read by dave }
+        because:
+          text: Nobody told you of the new price, so Dave's was 80 s out of date.
+          truth: measure staleness max >= 79000 and measure staleness max <= 81000
     tips:
       - Can you tell whether your copy is still right? What can you tell?
       - A copy under a minute old cannot be more than a minute out of date. And one answer can serve two visitors.
