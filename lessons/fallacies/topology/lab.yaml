@@ -29,7 +29,7 @@ cards:
   list: ["{kitchen}"]
   kitchen: ["took {orders}"]
   test: ["took {orders}"]
-words: { nothing: "0", nothing yet: none yet, request: order, reply: OK, control: hello, ack: healthy }
+words: { nothing: "0", nothing yet: none yet, request: order, reply: OK, control: hello, acknowledge: healthy }
 called: { n1: North, n2: South, n3: West, shop: the shop, dns: DNS, test: the test kitchen }
 story:
   asks: ""
@@ -224,6 +224,7 @@ goals:
       text: A new lookup finds machines that you have not heard of. Another address gets past a dead one that DNS still lists.
       truth: always
     you: shop
+    fog: true
     knobs: { finds: dns, orders: single }
     # The two reads fill the cache, and leave South next in turn.
     start: read(shop orders)@0 read(shop orders)@0 add(shop orders 1)@1100
@@ -236,12 +237,17 @@ goals:
       next: try another address on your list
       look-up: ask DNS for a new list
     cases:
-      - { say: "both died, and DNS lists West", do: "crash(n1,n2)@1000 set(record=west)@1000", untilMs: 4090 }
       - { say: one message was lost, do: drop(control to n2)@1101, untilMs: 4090 }
-      - { say: "South died, and DNS still lists it", do: crash(n2)@1000, untilMs: 4090 }
+      - { say: "South died, DNS lags", do: crash(n2)@1000, untilMs: 4090 }
+      - { say: "both died, DNS lists West", do: "crash(n1,n2)@1000 set(record=west)@1000", untilMs: 4090 }
+    passed:
+      - { text: West takes the order, when: measure applied of n3 = 1 }
+      - { text: North takes the order, when: measure applied of n1 = 1 }
+      - { text: South takes the order, truth: measure applied of n2 = 1 }
     steps:
-      - say: it takes at most 3 tries
+      - say: the order gets in by try 3
         when: shop.add ok
+        harm: { text: "Three tries, no pizza", truth: not shop.add ok }
         because:
           - when: knob record=before
             text: All three tries went to South, which is dead. North was on your list all along.
@@ -250,7 +256,7 @@ goals:
           - text: Your list had only dead machines. DNS knew of West, but it tells nobody unasked.
             truth: n1,n2 is down and not ever (shop shows step=look-up)
     tips:
-      - What if DNS has not heard of the failure? What if your whole list is dead?
+      - What can a second call to South tell you that a call to North cannot?
       - Do not spend a try on an address that has just been silent.
       - Try another address. If that is silent too, ask DNS, and try the new one.
     solution: choose(next) choose(look-up) choose(next)
@@ -291,43 +297,59 @@ goals:
   - id: right-kitchen
     say: Get the pizza baked
     why:
-      text: The test kitchen is healthy, and says OK to any order. Only its name gave it away.
+      text: The test kitchen is healthy, and says OK to any order. Only its certificate gave it away.
       truth:
         "2": ever (shop shows step=verify)
     you: shop
+    fog: true
     knobs: { finds: reused, orders: single }
     start: add(shop orders 1)@1100
     knows:
-      you want: the service "kitchen"
-      you have: a connection to an address from DNS
-      the machine is: "{health}"
-      it proves the name: '"{certificate}"'
+      you have: an open connection
+      its health check: "{health}"
+      its certificate: for "{certificate}"
     choices:
       send: send the order
-      probe: ask it whether it is healthy
-      verify: make it prove its name
+      probe: check that it is healthy
+      verify: check its certificate
       next: hang up, and try another address
     cases:
-      - { say: "South answers, and North is dead", do: crash(n1)@1000, untilMs: 2500 }
-      - { say: the test kitchen has South's address, do: address(n2 test)@1000, untilMs: 2500 }
+      - { say: "South is up, North is dead", do: crash(n1)@1000, untilMs: 2500 }
+      - { say: South's address was reused, do: address(n2 test)@1000, untilMs: 2500 }
+    endsOn: 2
+    passed:
+      - { text: North bakes the pizza, when: measure applied of n1 = 1 }
+      - { text: South bakes the pizza, truth: measure applied of n2 = 1 }
     steps:
       - say: a real kitchen takes it
         when: measure applied of n1,n2 >= 1
+        harm:
+          - { text: "An OK, but no pizza", when: measure applied of test = 1, truth: shop.add ok }
+          - { text: Nobody gets the order, truth: not shop.add ok }
         because:
           - { when: n1 is down, text: "You hung up on South, the only real kitchen on your list that was up." }
           - when: ever (shop notes "turned away from")
-            text: It proved to be the test kitchen, which says OK and bakes nothing.
+            text: The certificate was not a real kitchen's. A test kitchen has South's address now, and bakes nothing.
           - when: ever (delivered acknowledge from test)
-            text: The test kitchen is perfectly healthy. It said OK to your order, and baked nothing.
-          - text: The test kitchen said OK, and baked nothing. You saw no error, so you will not even retry.
+            text: South died, and a test kitchen got its address. It is perfectly healthy, and bakes nothing.
+          - text: South died, and a test kitchen got its address. It says OK to any order, so you will not even retry.
+            truth: measure applied of test = 1
+      - say: only one check per machine
+        when: not ever (shop shows health=healthy and (shop shows certificate=kitchen or shop shows certificate=test))
+        harm: { text: A check too many, truth: always }
+    lost:
+      - when: shop shows health=healthy and (shop shows certificate=kitchen or shop shows certificate=test)
+        breaks: 2
+        because: There is no time for both checks. Which of them tells you more than the open connection does?
     tips:
-      - Which question would a healthy test kitchen answer differently from a real one?
+      - Something has answered at that address. What do you still not know about it?
       - An address says where a machine is, and not who it is.
-      - Make it prove its name. Send the order to "kitchen", and hang up on any other.
+      - Check its certificate. Send the order to "kitchen", and hang up on any other.
     solution: choose(verify) choose(send) choose(next)
     wrong:
       - { do: choose(send), because: The test kitchen says OK too., truth: measure applied of test = 1 and shop ok }
       - { do: choose(probe) choose(send), because: The test kitchen is healthy., truth: measure applied of test = 1 }
+      - { do: choose(probe) choose(verify), because: There is time for only one check. }
       - { do: choose(next), because: A real kitchen looks the same until you check. }
 
 results:
