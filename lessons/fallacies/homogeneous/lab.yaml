@@ -136,6 +136,17 @@ panels:
           - { text: 40 too many, when: knob data=mtu, tint: bad }
           - { text: 20 too many, when: knob data=near, tint: bad }
           - { text: 100 too many, tint: bad }
+  unseen:
+    kind: path
+    title: Alice's path
+    aside: packet sizes in bytes
+    boxes:
+      - { name: Alice, lines: ["{fog}"] }
+      - { name: her path, lines: ["max {fog}"] }
+      - { name: server, node: s1, lines: ["max 1,500"] }
+    arrows:
+      - [{ from: Alice, to: server, label: asks for the report }]
+      - [{ from: server, to: her path, label: [{ text: "1,280", when: s1 shows payload=1240 }, "1,500"] }]
   office:
     kind: path
     title: Bob's path
@@ -355,6 +366,23 @@ predictions:
         say: It times out
         why: The firewall has forgotten the connection and drops its packets.
         truth: alice.read#3 unknown
+  - id: other-letters
+    ask: A server sends the name Müller in UTF-8, where ü is two bytes. Bob's app expects Latin-1, where ü is one byte. What does it show?
+    run: { knobs: { scene: letters, encoding: new }, do: n@500, untilMs: 3000 }
+    options:
+      - say: The right name
+        why: Nothing on the way converts the bytes, and Bob's app cannot see which encoding they are in.
+        truth: bob.get ok ="Müller"
+        misconceptions: [same-protocol-same-behaviour]
+      - say: An error message
+        why: Bob's app finds nothing wrong with these bytes.
+        truth: bob.get fail
+      - say: A name with 7 characters
+        why: Latin-1 takes each byte for one character, so the ü turns into two.
+        truth: bob.get ok ="MÃ¼ller"
+      - say: The name with ? for ü
+        why: That happens the other way round, because Latin-1's ü is not valid in UTF-8.
+        truth: bob.get ok ="M�ller"
 
 goals:
   - id: largest-packet
@@ -391,35 +419,44 @@ goals:
       text: One loss may be chance. If full packets keep vanishing, their size is the suspect.
       truth: always
     you: s1
+    picture: unseen
     start: r@0
     knows:
-      her request: arrived, in a small packet
       your answer: packets of {packet} bytes
       failed tries: "{tries}"
       warnings: none
     choices:
-      resend: try again with the same size
-      shrink: send packets of only 1,280 bytes
+      shrink: resend in packets of 1,280 bytes
+      resend: resend the same packet
       give-up: give up
     cases:
+      - { say: a narrow tunnel, untilMs: 3200 }
       - say: a wide path, and bad luck
         knobs: { path: wide }
         do: link(alice|tunnel mtu=1500)@0 drop(all reply from s1)@when(sent reply from s1)
         untilMs: 3200
-      - { say: a narrow tunnel, untilMs: 3200 }
+    passed:
+      - { text: It arrives in 8 packets, when: s1 shows payload=1240, truth: alice.read ok }
+      - { text: It arrives in 7 packets, truth: alice.read ok and s1 shows payload=1460 }
     steps:
       - say: it arrives within 3 s
         when: alice.read ok
+        harm: { text: Alice gets no report, truth: not alice.read ok }
         because:
-          - { when: ever (s1 shows step=give-up), text: You gave up. But her request had shown that the path works. }
+          - when: ever (s1 shows step=give-up)
+            text: You gave up, although her request had shown that small packets get through.
           - text: The packets were too big, so the tunnel dropped every try.
-      - say: no needless shrinking
+            truth: knob path=narrow and s1 shows payload=1460
+      - say: wide paths stay efficient
         when: knob path=narrow or not s1 shows payload=1240
-        because: This path takes 1,500 bytes. Now one accident costs extra packets for the whole connection.
+        harm: { text: "8 packets, where 7 fit", truth: knob path=wide and s1 shows payload=1240 }
+        because:
+          text: This path takes 1,500 bytes, and the loss was chance. Now every large reply on the connection needs extra packets.
+          truth: knob path=wide
     tips:
-      - Can you tell bad luck from a narrow path after one failed try? After two?
+      - What does one failed try prove about the path?
       - Bad luck rarely strikes twice, but a packet that is too big is lost every time.
-      - Try the same size again. If that fails too, send smaller ones.
+      - Resend the same packet. If that fails too, send smaller ones.
     solution: choose(resend) choose(shrink)
     wrong:
       - { do: choose(shrink), because: One loss may be chance., truth: knob path=wide and s1 shows payload=1240 }
@@ -428,41 +465,6 @@ goals:
           because: The same size fails again.,
           truth: alice.read unknown,
         }
-  - id: either-encoding
-    say: Look for an answer for both
-    why:
-      text: Each encoding garbles the name for one of them, and neither gets an error.
-      truth: always
-    you: s1
-    dilemma: true
-    knobs: { scene: letters, encoding: new }
-    start: n@0 get(alice name)@600
-    knows:
-      the request: for the stored name
-      who asks: not said
-      ü in UTF-8: two bytes, C3 BC
-      ü in Latin-1: one byte, FC
-    choices:
-      send-utf-8: send it in UTF-8
-      send-latin-1: send it in Latin-1
-      send-unaccented: send u, which is the same in both
-    cases: [{ say: Alice and Bob ask, untilMs: 1500 }]
-    steps:
-      - say: Alice reads Müller
-        when: alice.get ok ="Müller"
-        because:
-          - { when: alice.get ok ="Muller", text: "Both can read Muller, but that is somebody else's name." }
-          - text: In UTF-8, the byte FC is no letter at all.
-      - say: Bob reads Müller
-        when: bob.get ok ="Müller"
-        because: Latin-1 reads each byte as a letter, so Bob takes C3 BC for Ã¼.
-    tips:
-      - What does each program make of the other one's bytes?
-      - Each encoding suits one of them. Try both.
-      - Send UTF-8. Press ! and send Latin-1.
-    solution: choose(send-utf-8) choose(send-latin-1)
-    wrong:
-      - { do: choose(send-unaccented), because: That changes the name., truth: bob.get ok ="Muller" }
   - id: stored-whole
     say: Get the name across
     why: The server stores UTF-8, which can hold any name. It converts only Bob's copy, because he asked for Latin-1.
@@ -553,7 +555,7 @@ whatIf:
       truth: alice.read unknown and s1 shows payload=1360 and measure fact dropped of firewall >= 6
   m-ller:
     - ask: What if you test it with the name Miller?
-      change: without(put(alice name "Müller")@0) put(alice name "Miller")@0
+      change: without(put(alice name "Müller")@500) put(alice name "Miller")@500
       why: The test passes, because UTF-8 and Latin-1 use the same bytes for the letters A to Z. The mismatch stays hidden until somebody's name has another letter.
       truth: s1 has name="Miller" and bob.get ok ="Miller"
   a-name-for-bob:
@@ -595,7 +597,7 @@ handsOn:
   people:
     - on: [only-large-packets-are-lost, be-the-server, make-a-black-hole, make-it-fit, the-firewall-forgot-her]
       keys: [{ key: r, do: read(alice report), label: Alice opens the report }]
-    - on: [m-ller, a-name-for-bob]
+    - on: [every-byte-is-a-letter, a-name-for-bob]
       keys:
         - { key: w, do: 'put(alice name "Müller")', label: Alice writes Müller }
         - { key: b, do: get(bob name), label: Bob loads the name }
