@@ -92,6 +92,22 @@ panels:
         - { text: A heartbeat waits up to 0.1 s behind 1 MB., when: ever (measure backlog of n1 >= 50) }
         - { text: A heartbeat waits for one small piece at most., when: ever (measure backlog of n1 >= 1) }
         - The backup has sent nothing yet.
+  pieces:
+    kind: table
+    title: pieces that await a reply
+    aside: link of 10 MB/s
+    cellWidth: 6
+    columns: ["", "", "", → vault]
+    rows:
+      - label: backup
+        cells:
+          - - { text: "[more]", when: measure fact unacked of backup >= 5, tint: blue }
+            - { text: "[1 MB]", when: measure fact unacked of backup >= 4, tint: blue }
+            - ""
+          - [{ text: "[1 MB]", when: measure fact unacked of backup >= 3, tint: blue }, ""]
+          - [{ text: "[1 MB]", when: measure fact unacked of backup >= 2, tint: blue }, ""]
+          - [{ text: "[1 MB]", when: measure fact unacked of backup >= 1, tint: blue }, ""]
+      - { label: West, cells: ["{fog}", "{fog}", "{fog}", "{fog}"] }
   beats:
     kind: timeline
     title: one shared link
@@ -202,6 +218,11 @@ knobs:
       huge: { label: 4 MB }
       fitting: { label: 2 MB, set: { backup.windowBytes: 2000000 } }
       tiny: { label: 1 MB, set: { backup.windowBytes: 1000000 } }
+  vault:
+    label: the vault
+    values:
+      far: { label: far away }
+      near: { label: next door, links: { backup|vault: { latencyMs: 1 } } }
   items:
     key: a
     label: page size
@@ -265,26 +286,43 @@ goals:
         untilMs: 2000
         because: Each file had left before the next one came, so no queue built up.
   - id: right-window
-    say: A busy link, a short queue
-    why: While one piece was on the link, the reply to the other was on its way.
+    say: Back up without harm
+    why:
+      text: While one piece was on the link, the reply to the other was on its way.
+      truth: always
     you: backup
     knobs: { scene: quiet }
     start: put(backup night all)@400
-    picture: queue
+    picture: pieces
     knows: { "sent, no reply yet": "{unacked} MB" }
     choices: { send: send 1 MB, wait: wait for a reply }
-    cases: [{ say: the link carries 10 MB/s, untilMs: 3700 }]
+    cases:
+      - { say: the vault is next door, knobs: { vault: near }, untilMs: 2500 }
+      - { say: the vault is far away, untilMs: 3700 }
+    endsOn: 2
+    passed:
+      - {
+          text: Done at 2.0 s,
+          when: knob vault=near,
+          truth: measure latency of backup >= 1550 and measure latency of backup <= 1649,
+        }
+      - { text: Done at 2.1 s, truth: measure latency of backup >= 1650 and measure latency of backup <= 1749 }
     steps:
       - say: West stays the leader
         when: not ever (n2 is leader or n3 is leader)
+        harm: { text: West is voted out, truth: ever (n2 is leader or n3 is leader) }
         because:
-          text: You queued so much that the heartbeats were held up for 0.3 s or more.
+          text: Your pieces queued up for the link, and the heartbeats waited behind them for 0.3 s or more.
           truth: ever (measure backlog of n1 >= 299)
       - say: it is done by 2.4 s
         when: backup.put ok and measure latency of backup max <= 2000
+        harm:
+          - { text: Nothing is backed up, when: measure bytes of backup = 0 }
+          - { text: Done only at 3.6 s, truth: measure latency of backup >= 3150 and measure latency of backup <= 3249 }
         because:
           - { when: measure bytes of backup = 0, text: "You had sent nothing, so no reply could come." }
-          - text: The link stood idle while you waited for each reply, so the backup ended only at 3.6 s.
+          - text: Each reply took 0.1 s to come, and meanwhile you sent nothing. So the link stood idle half the time.
+            truth: knob vault=far and not ever (measure backlog of n1 >= 150)
     tips:
       - A piece leaves the link after 0.1 s. What does the link do until its reply comes?
       - Have one more piece ready, so that the link never idles. But each further piece adds 0.1 s to the queue.
@@ -297,6 +335,9 @@ goals:
       - do: choose(send) choose(send) choose(send) choose(wait)
         because: 3 MB held the heartbeats up for 0.3 s, so the others gave up on West.
         truth: ever (measure backlog of n1 >= 299) and measure term >= 2
+      - do: choose(send) choose(send) choose(send) choose(send) choose(wait)
+        because: A fourth piece only makes the queue longer, and the heartbeats later.
+        truth: ever (measure backlog of n1 >= 399) and measure term >= 2
   - id: calm-night
     say: A quick, harmless backup
     why: Compression left only 4 MB to send, and the rate limit kept them from piling up. Neither is enough alone.
