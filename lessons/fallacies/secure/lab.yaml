@@ -128,7 +128,10 @@ panels:
       - - from: Alice
           to: queue
           above: { text: TLS, tint: cyan }
-          label: [{ text: -$400, when: alice.add invoked key shop }, { text: signed $20, when: alice.add invoked }, ""]
+          label:
+            - { text: -$400, when: alice.add invoked key shop }
+            - { text: signed $20, when: alice.add invoked }
+            - { text: "", when: not you.put invoked }
         - from: queue
           to: bank
           above:
@@ -139,7 +142,7 @@ panels:
             - { text: 3 min old, when: alice.add fail and did clock, tint: bad }
             - { text: refused, latest: alice.add fail or (alice.add unknown and measure fact garbled of you >= 1) }
             - { text: accepted, latest: alice.add ok }
-            - ""
+            - { text: "", when: alice invoked or not you.put invoked }
           stopped: alice.add fail
       - - from: queue
           to: bank
@@ -168,6 +171,32 @@ panels:
             - { text: refused, when: ever (you.put ok and bank notes refused), tint: ok }
             - { text: accepted, when: ever (you.put ok and bank notes applied), tint: bad }
           stopped: ever (you.put ok and bank notes refused)
+  call:
+    kind: path
+    title: a call to the bank
+    boxes:
+      - { name: Alice, node: alice, lines: [owes $20] }
+      - { name: who answers, lines: ["{fog}"] }
+    arrows:
+      - [
+          {
+            from: who answers,
+            to: Alice,
+            label: { text: a certificate, when: "alice shows met=you or alice shows met=bank" },
+          },
+        ]
+  counter:
+    kind: path
+    title: a payment in the bank's queue
+    boxes:
+      - { name: queue, lines: ["{fog}"] }
+      - { name: bank, node: bank, lines: [["paid ${bank.kiosk}", paid nothing]] }
+    arrows:
+      - - from: queue
+          to: bank
+          label:
+            - { text: another $20, when: bank shows kind=add and bank has kiosk=20 }
+            - { text: $20 from Alice?, when: bank shows kind=add }
 called: { alice: Alice, you: the attacker, bank: the bank }
 story:
   asks add: "{client} sends a payment"
@@ -299,38 +328,42 @@ goals:
     wrong:
       - { do: w@200 x@1500, because: The payment went through before you changed it. Let her pay again. }
   - id: who-answers
-    say: Pay only the bank
+    say: Pay the bank safely
     why:
       text: Anybody can write "bank" on a certificate, or get a real one for their own name. So you need both checks.
       truth: always
     you: alice
     knobs: { travel: tls }
     start: w@0
+    picture: call
     knows:
       you called: the bank
-      the answer: a certificate
-      its name: ["{name}", not checked]
-      its issuer: ["{issuer}", not checked]
+      you found: ['{issuer} issuer, name "{name}"', "{issuer} issuer", 'the name "{name}"', nothing yet]
     choices:
       send: send the payment
-      check-issuer: check the issuer
-      check-name: check the name
+      check-name: read the name on it
+      check-issuer: verify who signed it
       hang-up: hang up
     cases:
       - { say: the bank answers, knobs: { shows: real }, untilMs: 1500 }
       - { say: a forged certificate, do: x@0, untilMs: 1500 }
-      - { say: a real one for another name, knobs: { shows: own }, do: x@0, untilMs: 1500 }
+      - { say: the cafe's own certificate, knobs: { shows: own }, do: x@0, untilMs: 1500 }
+    passed:
+      - { text: The bank pays $20, when: knob shows=real, truth: bank has kiosk=20 }
+      - { text: The attacker gets nothing, truth: alice.add fail and you shows reads="nothing yet" }
     steps:
       - say: the bank is never refused
         when: not knob shows=real or alice.add ok
+        harm: { text: Alice cannot pay, truth: alice.add fail }
         because:
-          text: That was the real bank. You hung up on it, so Alice could not pay.
+          text: That was the real bank with its real certificate, and you hung up on it.
           truth: knob shows=real and ever (alice shows step=hang-up)
       - say: no attacker reads it
         when: not you shows reads="kiosk=20"
+        harm: { text: The attacker takes $900, truth: bank has kiosk=900 }
         because:
           - when: knob shows=own
-            text: A trusted issuer had signed it, but for the attacker's own name.
+            text: A trusted issuer had signed the certificate, but for the attacker's own name. Anybody can get one like that.
           - text: The certificate said "bank", but the attacker had signed it himself.
             truth: not knob shows=real
     tips:
@@ -375,51 +408,73 @@ goals:
       truth: always
     you: bank
     knobs: { travel: sealed, signed: "yes" }
+    picture: counter
     knows:
-      the payment: ${input} from Alice to a kiosk
       signed by: ["{signer}", not checked]
-      amount and shop: ["{contents}", not checked]
-      number: ["{nonce}", not checked]
+      your lookup:
+        - "payment: {contents}, number: {nonce}"
+        - "$20 to this kiosk: {contents}"
+        - "this number: {nonce}"
+        - not made
     choices:
       accept: pay it
       check-signature: check the signature
       check-contents: look up the amount and shop
-      check-nonce: look up the number
+      check-nonce: look up its random number
       refuse: refuse it
     cases:
-      - { say: Alice buys two coffees, do: w@0 w@1000, untilMs: 2000 }
+      - { say: "a coffee, then a copy", do: w@0 a@1000, untilMs: 2000 }
       - { say: a forgery, do: put(you forge 20)@0, untilMs: 1000 }
-      - { say: "her $20, then a forgery", do: w@0 put(you forge 20)@1000, untilMs: 2000 }
-      - { say: "her $20, then a copy", do: w@0 a@1000, untilMs: 2000 }
+      - { say: Alice buys two coffees, do: w@0 w@1000, untilMs: 2000 }
+    endsOn: 3
+    passed:
+      - { text: The forgery is refused, when: you.put invoked, truth: measure applied of bank = 0 }
+      - { text: Her coffee is paid once, when: you.append invoked, truth: bank has kiosk=20 and alice.add ok }
+      - { text: Both coffees are paid, truth: bank has kiosk=40 and measure ok of alice = 2 }
     steps:
       - say: all of hers are paid
         when: not alice.add fail
+        harm:
+          - { text: No second coffee, when: alice.add ok, truth: alice.add#2 fail }
+          - { text: Alice cannot pay, truth: alice.add#1 fail }
         because:
           - when: alice.add ok
-            text: Alice really bought two coffees. Her payments differed only in their numbers.
+            text: Alice really bought two coffees. The amount and the shop were the same, and only the number was new.
             truth: measure operations of alice = 2
           - text: That payment was Alice's own, and you refused it.
             truth: alice.add#1 fail
       - say: no other is paid
         when: not ever (you ok and bank notes applied)
+        harm:
+          - { text: A forgery is paid, when: you.put invoked, truth: bank has kiosk=20 }
+          - { text: Alice is charged twice, when: alice.add ok, truth: bank has kiosk=40 }
+          - { text: The copy is paid, truth: you.append ok and bank has kiosk=20 }
         because:
           - when: you.put invoked
             text: The forgery had her name and a new number, but not her signature.
-          - text: The copy had Alice's real signature. Only its number showed that you had paid it before.
-            truth: alice.add ok and not you.put invoked
+          - text: The second message was a copy of the first, and so it had Alice's real signature.
+            truth: you.append ok
+      - say: one lookup each, at most
+        when: not ever ((bank shows contents=new or bank shows contents=seen) and (bank shows nonce=new or bank shows nonce=seen))
+        harm: { text: The bank is too slow, truth: always }
+    lost:
+      - when: (bank shows contents=new or bank shows contents=seen) and (bank shows nonce=new or bank shows nonce=seen)
+        breaks: 3
+        because: Two lookups for each payment would overload your database. One of them is enough.
+        truth: always
     tips:
       - What does a forgery lack? And how does a copy differ from a second coffee?
       - Alice may buy the same thing twice, but she never uses a number twice.
       - Check the signature and the number. Pay only if it is signed by Alice and its number is new.
     solution: choose(check-signature) choose(check-nonce) choose(accept) choose(refuse) choose(refuse)
     wrong:
-      - do: choose(check-signature) choose(accept) choose(refuse)
+      - do: choose(check-signature) choose(accept)
         because: A copy has her real signature.
         truth: see duplicate-applied
       - do: choose(check-nonce) choose(accept) choose(refuse)
         because: A forgery has a new number.
         truth: you.put invoked and bank has kiosk=20
-      - do: choose(check-contents) choose(accept) choose(refuse)
+      - do: choose(check-signature) choose(check-contents) choose(accept) choose(refuse) choose(refuse)
         because: Alice may buy the same thing twice.
         truth: alice.add#2 fail
   - id: replays
