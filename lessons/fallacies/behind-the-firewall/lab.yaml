@@ -204,6 +204,23 @@ panels:
           to: firewall
           label: { text: $500, when: program.write invoked }
           stopped: ever (lost control to refunds or lost request to refunds)
+  log:
+    kind: table
+    title: your log of a normal year
+    columns: [looked up, paid]
+    cellWidth: 9
+    rows:
+      - { label: support desk, cells: ["0", "400"] }
+      - { label: website, cells: ["12", "0"] }
+  asked:
+    kind: path
+    title: a call for Alice's orders
+    boxes:
+      - { name: customer, lines: ["{fog}"] }
+      - { name: website, lines: ["{fog}"] }
+      - { name: orders, node: orders, lines: [checks it] }
+    arrows:
+      - [{ from: website, to: orders, above: a token, label: { text: orders?, when: orders shows kind=get } }]
 hosts: { web: program, laptop: you }
 called:
   you: your browser
@@ -227,7 +244,8 @@ words:
   for orders: request
   for payroll: request
   for refunds: request
-  program: the website
+  program: valid, the website's
+  support: valid, the support desk's
   unproven: no valid one
   alice: Alice
   bob: Bob
@@ -379,10 +397,13 @@ predictions:
 
 goals:
   - id: who-may
-    say: Accept only proper calls
-    why: The certificate told you who was calling. But you also had to ask whether that caller had any business paying.
+    say: Guard the refunds
+    why:
+      text: The certificate told you who was calling. But you also had to ask whether that caller had any business paying.
+      truth: always
     you: refunds
     knobs: { place: office, certificates: "yes" }
+    picture: log
     knows:
       the call: ["pay a refund of {input}", look up a refund]
       comes from: inside the firewall
@@ -394,23 +415,36 @@ goals:
     cases:
       - { say: the support desk pays, do: write(support refunds 500)@0, untilMs: 600 }
       - { say: the website looks one up, do: read(program refunds)@0, untilMs: 600 }
-      - { say: a stranger on the office Wi-Fi, do: read(you refunds)@0, untilMs: 600 }
+      - { say: a stranger on the Wi-Fi, do: read(you refunds)@0, untilMs: 600 }
       - { say: the intruder in the website, do: write(program refunds 500)@0, untilMs: 600 }
+    endsOn: 4
+    passed:
+      - { text: A customer gets her $500, when: support ok }
+      - { text: The website gets its answer, when: program.read ok }
+      - { text: The stranger gets nothing, when: you fail }
+      - { text: The intruder gets nothing, truth: program.write fail }
     steps:
       - say: the shop still works
         when: not support fail and not program.read fail
+        harm:
+          - { text: A customer gets no refund, when: support fail }
+          - { text: The refunds page is broken, truth: program.read fail }
         because:
           - when: support fail
-            text: That was the support desk, so a customer does not get her money.
+            text: That was the support desk, whose job is to pay refunds.
           - text: The website has to look refunds up, to show them to customers.
             truth: program.read fail
       - say: attackers get nothing
         when: not you ok and not program.write ok
+        harm:
+          - { text: A stranger reads refunds, when: you ok }
+          - { text: The intruder takes $500, truth: program.write ok }
         because:
           - { when: you ok, text: "A stranger had joined the office Wi-Fi, which is inside too." }
           - when: ever (refunds shows signer=program)
-            text: The intruder used the website's own certificate. But the website never pays.
+            text: The intruder used the website's own certificate. But the website has never had to pay a refund, so you need not let it.
           - text: You pay without checking who asks, so an intruder's call looks just like the support desk's.
+            truth: program.write ok and not ever (refunds shows step=check-signature)
     tips:
       - Does "inside" tell you who is calling? Does a valid certificate tell you what they may do?
       - Check who is calling, and compare the call with that caller's job.
@@ -458,35 +492,39 @@ goals:
         do: a@200
         because: The website never needs payroll, and reading is enough to steal the salaries.
   - id: for-whom
-    say: Accept only Alice's token
+    say: Keep her orders private
     why:
       text: A token must be genuine, and it must be that customer's.
       truth: always
     you: orders
     knobs: { place: shopping, certificates: "yes", token: "yes" }
     start: get(program alice)@600
+    picture: asked
     knows:
-      caller: the website
-      it asks for: Alice's orders
-      the token is: ["{token}", not checked]
-      it names: ["{user}", not checked]
+      the website wants: Alice's orders
+      its token: ["{token}, for {user}", "{token}", "says {user}", not checked]
     choices:
       accept: send Alice's orders
-      check-token: check its signature and expiry
-      check-user: read the user's name in it
+      check-user: read the name in it
+      check-token: verify its signature and expiry
       refuse: refuse the call
     cases:
       - { say: Alice has logged in, do: b@0, untilMs: 1200 }
-      - { say: the intruder forges a token, knobs: { cheat: forge }, untilMs: 1200 }
-      - { say: the intruder uses Bob's token, knobs: { cheat: borrow }, do: append(bob login)@0, untilMs: 1200 }
+      - { say: a forged token, knobs: { cheat: forge }, untilMs: 1200 }
+      - { say: a token taken from Bob, knobs: { cheat: borrow }, do: append(bob login)@0, untilMs: 1200 }
+    passed:
+      - { text: Alice sees her orders, when: knob cheat=none, truth: program.get ok }
+      - { text: The intruder gets nothing, truth: program.get fail }
     steps:
-      - say: hers is accepted
+      - say: Alice can see them
         when: not (alice ok and program.get fail)
+        harm: { text: Alice is locked out, truth: alice ok and program.get fail }
         because:
-          text: That token was Alice's own, and now she cannot see her orders.
+          text: Alice had logged in, and that token was her own.
           truth: knob cheat=none
-      - say: the others are refused
+      - say: no theft while she's away
         when: knob cheat=none or not program.get ok
+        harm: { text: Her orders are stolen, truth: program.get ok and not alice invoked }
         because:
           - when: knob cheat=forge
             text: The token named Alice, but the intruder had written it himself.
