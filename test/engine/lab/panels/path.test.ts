@@ -36,7 +36,7 @@ const PANEL = {
 }
 
 const start = (settings = {}, panel = PANEL) =>
-  LabSession.create(resolveLabWithBuiltIns({ ...secure, panels: { path: panel } }), { settings })
+  LabSession.create(resolveLabWithBuiltIns({ ...secure, panels: { ...secure.panels, path: panel } }), { settings })
 const pay = (session: LabSession) => session.advanceTo(1000).press('w').advanceTo(2e6)
 const panelOf = (session: LabSession) =>
   panelFromPicture(session.picture('path', { setupEndUs: 0, colourOf: () => undefined })!)
