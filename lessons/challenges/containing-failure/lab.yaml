@@ -211,11 +211,18 @@ goals:
     cases:
       - { say: the reviews stay down, untilMs: 10000 }
       - { say: the reviews recover after 4 s, do: h@4000, untilMs: 10000 }
+    passed:
+      - { text: "No reviews, but it sells", when: knob reviews=hung, truth: measure ok of buyers >= 1 }
+      - { text: The reviews are back, truth: shop shows "circuit reviews"=closed }
     steps:
       - say: the jam ends for good
         when: not ever (knob reviews=hung and shop shows "waits for reviews"=4 and measure operations of buyers >= 8)
+        harm: { text: The shop jams again, truth: shop shows "waits for reviews"=4 }
       - say: once the reviews recover, all pages get them
         when: knob reviews=hung or shop shows "circuit reviews"=closed
+        harm:
+          text: Pages still lack reviews
+          truth: not knob reviews=hung and not shop shows "circuit reviews"=closed
         because:
           - when: not ever (shop shows breaker="test answered")
             text: The reviews were repaired, but only a call could have told you so.
@@ -270,11 +277,17 @@ goals:
       call: call the reviews, and wait
       skip: send the page without them
     cases: [{ say: reviews take 2 s, untilMs: 10000 }]
+    passed: { text: No sale lost to reviews, truth: measure ok of buyers >= 20 }
     steps:
-      - { say: all 20 buyers served, when: measure ok of buyers >= 20, total: 20, now: "{ok of buyers}" }
+      - say: all 20 buyers served
+        when: measure ok of buyers >= 20
+        total: 20
+        now: "{ok of buyers}"
+        harm: { text: A buyer gives up, truth: measure unserved of buyers >= 1 }
       - say: 12+ pages fetch reviews
         when: measure calls of reviews >= 12
         now: "{calls of reviews}"
+        harm: { text: Too few get reviews, truth: measure calls of reviews <= 11 }
         because:
           text: The buyers are safe, but workers sat idle that could have fetched reviews.
           truth: measure ok of buyers >= 20 and not ever (shop shows "waits for reviews"=3)

@@ -214,18 +214,23 @@ goals:
       truth: always
     you: m1
     fog: true
-    dilemma: true
+    dilemma: No timeout is safe
     knows: { last heartbeat: "{seconds} s ago" }
     choices: { suspect: wake the pharmacist, wait: wait another second }
     cases:
       - { say: the fridge has died, do: k@2500, untilMs: 7000 }
       - { say: its heartbeats take 5 s, do: link(f1>m1 latencyMs=5000)@2500, untilMs: 9500 }
+    passed:
+      - { text: The alarm comes in time, when: f1 is down, truth: m1 shows seems=dead }
+      - { text: The pharmacist sleeps on, truth: f1 is up and not see false-suspicion }
     steps:
       - say: a real alarm within 4 s
         when: f1 is up or m1 shows seems=dead
+        harm: { text: The vaccines warm up, truth: f1 is down and not m1 shows seems=dead }
         because: The fridge was dead, and the vaccines warmed up while you waited.
       - say: no false alarm
         when: not see false-suspicion
+        harm: { text: Woken for nothing, truth: f1 is up and see false-suspicion }
         because:
           text: The fridge was fine. Its next heartbeat was still on the way.
           truth: f1 is up

@@ -93,9 +93,13 @@ goals:
       - say: Bob has been busy
         do: write(bob dinner soup)@1000 write(bob dinner curry)@2000 write(bob dinner rice)@3000 write(bob dinner stew)@4000 write(bob dinner salad)@5000 a@6000
         untilMs: 12000
+    passed: { text: "Sushi, his latest, wins", truth: bob shows keeps=sushi }
     steps:
       - say: Bob's next pick wins
         when: bob shows keeps=sushi
+        harm:
+          - { text: Older pizza beats sushi, when: bob shows keeps=pizza }
+          - { text: Older salad beats sushi, truth: bob shows keeps=salad }
         because:
           - {
               when: bob shows keeps=pizza,
@@ -116,7 +120,7 @@ goals:
       text: Pizza has stamp 4 in both cases.
       truth: ever (bob shows offered="pizza 4")
     you: bob
-    dilemma: true
+    dilemma: One number cannot tell
     knobs: { clock: lamport }
     start: b@1000 write(bob to alice)@1500 a@5000 A@10100
     knows: { you keep: "{kept}", Alice sends: "{offered}" }
@@ -128,12 +132,19 @@ goals:
           do: drop(replicate to alice)@1600 o@2000 write(alice dinner rice)@4000,
           untilMs: 11500,
         }
+    passed:
+      - { text: A real conflict is shown, when: bob shows keeps="pizza sushi", truth: alice shows knew-bob=0 }
+      - { text: Alice's later pick wins, truth: bob shows keeps=pizza and measure fact knew-bob of alice >= 1 }
     steps:
       - say: every conflict is seen
         when: bob shows keeps="pizza sushi" or measure fact knew-bob of alice >= 1
+        harm: { text: Sushi is lost unseen, truth: bob shows keeps=pizza }
         because: Alice never heard of sushi. Her stamp is high only because she picked four times.
       - say: no conflict is made up
         when: bob shows keeps=pizza or alice shows knew-bob=0
+        harm:
+          text: A needless conflict
+          truth: bob shows keeps="pizza sushi" and measure fact knew-bob of alice >= 1
         because: Alice knew of sushi, and picked pizza instead. There was nothing to settle.
     tips:
       - In how many ways can Alice's counter get to 4?
@@ -154,9 +165,16 @@ goals:
       - { say: Alice knew of sushi, do: b@1000 write(bob to alice)@2000 a@5000, untilMs: 11500 }
       - { say: Alice repeats old news, do: a@1000 A@2000 b@5000, untilMs: 11500 }
       - { say: neither knew of the other, do: write(alice dinner soup)@1000 A@2000 b@5000 a@6000, untilMs: 11500 }
+    passed:
+      - { text: A real conflict is shown, when: bob shows keeps="pizza sushi", truth: alice shows knew-bob=0 }
+      - { text: Alice's later pick wins, when: bob shows keeps=pizza, truth: measure fact knew-bob of alice >= 1 }
+      - { text: Bob's later pick stays, truth: bob shows keeps=sushi and alice shows knew-alice=1 }
     steps:
       - say: no pick is lost unseen
         when: bob shows keeps="pizza sushi" or (bob shows keeps=pizza and measure fact knew-bob of alice >= 1) or (bob shows keeps=sushi and alice shows knew-alice=1)
+        harm:
+          - { text: Sushi is lost unseen, when: bob shows keeps=pizza }
+          - { text: Pizza is lost unseen, truth: bob shows keeps=sushi }
         because:
           - when: measure fact knew-bob of alice >= 1
             text: Alice knew of 2 of Bob's events, and sushi was his first. So pizza replaces it.
@@ -166,6 +184,7 @@ goals:
             truth: alice shows knew-alice=3 and alice shows knew-bob=0
       - say: no conflict is made up
         when: not bob shows keeps="pizza sushi" or alice shows knew-alice=3
+        harm: { text: A needless conflict, truth: bob shows keeps="pizza sushi" }
         because:
           - when: measure fact knew-bob of alice >= 1
             text: "Pizza's [2,2,0] is nowhere below sushi's [0,1,0]. So Alice knew of sushi, and pizza replaces it."

@@ -372,13 +372,19 @@ goals:
           b@when(sent request like commit from alice) release(all)@when(sent request like commit from alice)+300
       - say: Bob buys as you ask for the lock
         do: b@when(sent request like lock from alice)
+    passed:
+      - { text: Both points count, when: bob ok, truth: alice ok and not see lost-update }
+      - { text: Your point counts, truth: alice ok }
     steps:
       - say: your point is saved
         when: alice ok
+        harm: { text: You get no point, truth: not alice ok }
         because:
           text: You read so often that the time ran out before your point was saved.
           truth: ever (alice shows reads="7 times")
-      - { say: no point is overwritten, when: not see lost-update }
+      - say: no point is overwritten
+        when: not see lost-update
+        harm: { text: "Two purchases, one point", truth: see lost-update }
     lost:
       - when: see lost-update and not ever (sent reply like locked to alice)
         because: You never took the lock, so Bob got it. He wrote between your read and your write.
@@ -414,15 +420,21 @@ goals:
       - { say: Bob buys nothing }
       - { say: Bob buys after your first read, do: b@when(sent reply like "points=" to alice) }
       - { say: Bob buys as you send your write, do: b@when(sent request like commit from alice) }
+    passed:
+      - { text: Both points count, when: bob ok, truth: alice ok and not see lost-update }
+      - { text: Your point counts, truth: alice ok }
     steps:
       - say: your point is saved
         when: alice ok
+        harm: { text: You get no point, truth: not alice ok }
         because:
           - when: ever (sent reply like conflict to alice) and not ever (alice shows reads="7 times")
             text: The card no longer says what you read, so the same write is refused every time.
           - text: You read so often that the time ran out before your point was saved.
             truth: ever (alice shows reads="7 times")
-      - { say: no point is overwritten, when: not see lost-update }
+      - say: no point is overwritten
+        when: not see lost-update
+        harm: { text: "Two purchases, one point", truth: see lost-update }
     lost:
       - when: see lost-update and ever (sent reply like conflict to alice)
         because: The refusal meant that your number was old, but you wrote it all the same.

@@ -228,14 +228,19 @@ goals:
     cases:
       - { say: v2 has no bug, untilMs: 7000 }
       - { say: v2 crashes the recommender, knobs: { bug: crash }, do: x@0, untilMs: 9000 }
+    passed:
+      - { text: The bug is caught early, when: knob bug=crash, truth: not ever (lb shows deployed=4) }
+      - { text: v2 runs on all four, truth: n1..n4 shows version=v2 }
     steps:
       - say: a good v2 reaches all four
         when: knob bug=crash or n1..n4 shows version=v2
+        harm: { text: A good v2 is withdrawn, truth: not knob bug=crash and ever (lb shows step=roll-back) }
         because:
           text: Nothing was wrong with v2, but you took it back.
           truth: not knob bug=crash and ever (lb shows step=roll-back)
       - say: a bad v2 fails at most 8 requests
         when: measure fail <= 8
+        harm: { text: The bug hits all four, truth: knob bug=crash and ever (lb shows deployed=4) }
         because:
           - {
               when: ever (lb shows deployed=1 and lb shows release=failed),
@@ -306,14 +311,19 @@ goals:
     cases:
       - { say: the recommender copes, knobs: { recs: fast }, untilMs: 9500 }
       - { say: it serves only 5 calls a second, untilMs: 10500 }
+    passed:
+      - { text: Overload is caught early, when: knob recs=slow, truth: not ever (lb shows deployed=4) }
+      - { text: v2 runs on all four, truth: n1..n4 shows version=v2 }
     steps:
       - say: if it copes, all four get v2
         when: knob recs=slow or n1..n4 shows version=v2
+        harm: { text: A good v2 is withdrawn, truth: knob recs=fast and ever (lb shows step=roll-back) }
         because:
           text: The recommender could have served all four, but you took v2 back.
           truth: knob recs=fast and ever (lb shows step=roll-back)
       - say: if not, at most 15 requests fail
         when: measure fail <= 15
+        harm: { text: Overload hits all four, truth: knob recs=slow and ever (lb shows deployed=4) }
         because:
           - when: ever (lb shows deployed=3 and lb shows release=failed)
             text: Requests were already failing, and the last server added to the load.

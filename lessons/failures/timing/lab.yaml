@@ -242,11 +242,18 @@ goals:
       # Ends before South starts over, because each further token would call for one more case.
       - { say: both writes are late, do: x@0 v@0, untilMs: 2780 }
       - { say: North's write is 0.9 s late, do: x@0, untilMs: 2600 }
+    passed:
+      - { text: Both visitors count, when: store has visitors=2 }
+      - { text: "One counted, one to redo", truth: store has visitors=1 and store shows refused=2 }
     steps:
       - say: no update is lost
         when: store has visitors=2 or (store has visitors=1 and measure applied = 1 and store shows refused=2)
+        harm:
+          - { text: A visitor goes uncounted, when: measure applied = 2 and store has visitors=1 }
+          - { text: A late write gets in, truth: ever (store shows fence=3 and sent acknowledge like "stored" to n2) }
       - say: no valid token is refused
         when: not ever (store notes "refused a valid token")
+        harm: { text: Refused for no reason, truth: ever (store notes "refused a valid token") }
     lost:
       - when: store notes "refused a valid token" and sent acknowledge to n1 and ever (sent acknowledge like "value" to n2) and not store shows fence=2 and not store shows fence=3
         because: You did not remember token 2 when South read, so you had nothing to tell a late write by.

@@ -230,9 +230,13 @@ goals:
       and then take: 1.1 to 1.5 s
     choices: { queue: put it in the queue, refuse: refuse it at once }
     cases: [{ say: rush hour, untilMs: 12500 }]
+    passed: { text: "Served, or told at once", truth: crowds fail and not crowds unknown }
     steps:
       - say: nobody waits in vain
         when: not crowds unknown
+        harm:
+          - { text: People give up waiting, when: crowds unknown }
+          - { text: The queue grows too long, truth: measure fact queue of trains >= 31 }
         because:
           - when: not ever (measure fact queue of trains >= 19)
             text: About 1.5 s in the queue and up to 1.5 s of work leave no margin, so some answers came too late.
@@ -241,6 +245,7 @@ goals:
       - say: at least 115 served
         when: measure ok of crowds >= 115
         now: "{ok of crowds}"
+        harm: { text: Too many are turned away, truth: crowds fail and measure ok of crowds <= 114 }
         because:
           text: You refused people whom you could have served in time.
           truth: crowds fail and not crowds unknown
