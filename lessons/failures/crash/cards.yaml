@@ -7,11 +7,11 @@ cards:
       - It needs 2f + 1, so that a majority is left.
       - They have to fail independently, and not share a power supply or a storage service.
       - A replica confirms only what has reached its disk, because a crash wipes its memory.
-      - One that has lost its disk must not count towards a quorum until it has recovered the data.
+      - One that has lost its disk rejoins as a new member, and counts only once it has the data again.
     followUps:
       - question: Why are f + 1 replicas not enough? One would be left.
         answer: >-
-          It would have the data, but could not tell whether the others are dead or cut off. If it went on alone, so
+          Even if it has every write, it cannot tell whether the others are dead or cut off. If it went on alone, so
           could they.
       - question: Why is a replica that comes back empty worse than one that stays dead?
         answer: >-

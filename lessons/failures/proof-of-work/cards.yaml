@@ -7,7 +7,7 @@ cards:
       - Anybody can pose as many voters, but false names bring no more computing power.
       - Everybody follows the chain with the most work, usually the longest, and drops the other branch.
       - Each further block makes a payment safer, but it is never final.
-      - This assumes that honest miners have more than half of the power.
+      - This assumes that honest miners have more than half of the power, and that blocks reach everybody soon.
     followUps:
       - question: How does that differ from a commit in Raft?
         answer: >-

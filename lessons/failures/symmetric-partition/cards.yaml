@@ -4,15 +4,15 @@ cards:
       How can an automatic failover lead to split brain, and what harm does that do? How do you prevent it, and at what
       price?
     points:
-      - The old leader is only cut off or slow, so it carries on beside the new one.
-      - Both confirm writes, and those of one may be lost when they meet again.
+      - The old leader is only cut off or slow. Both confirm writes, and those of one may be lost.
       - Require a majority of all members for each election and each write. At most one side has one.
+      - Each election has a higher term, and its voters refuse the old leader's writes.
       - The price is that a side without a majority stops.
     followUps:
       - question: Is it enough if only elections need a majority?
         answer: >-
           No. The old leader does not hear of the election, and goes on confirming writes alone. If each write needs a
-          majority, it may still think that it leads, but can confirm nothing.
+          majority, it can confirm nothing, because every majority has a voter of the newer term.
       - question: Do four machines survive more failures than three?
         answer: >-
           No. A majority of four is three, so both survive one failure. And if four split down the middle, neither side

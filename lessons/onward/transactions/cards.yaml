@@ -4,8 +4,8 @@ cards:
       Two databases must both commit, or neither. Describe the two phases of two-phase commit. What does a yes vote bind
       a participant to, and what if the coordinator then dies?
     points:
-      - "First, each participant prepares: it locks what it needs, and votes."
-      - "Then the coordinator decides: commit if all voted yes, and otherwise abort."
+      - "First, each participant prepares: it locks what it needs, saves that to disk, and votes."
+      - "The coordinator saves its decision, and then announces it: commit if all voted yes, or else abort."
       - A yes is a promise to follow that decision, so the participant may no longer decide alone.
       - "Until it learns the decision, it waits and keeps its locks: 2PC blocks."
     followUps:

@@ -5,7 +5,7 @@ cards:
       after it. What do you do, then?
     points:
       - Not by itself, because a worker can crash between the work and its ack.
-      - "If it acks first, the job can be lost: at most once."
+      - "If it works only after its ack is confirmed, the job can be lost: at most once."
       - "If it acks last, the job can be repeated: at least once."
       - Ack last, and make repeats harmless with an idempotency key that is stored with the effect.
     followUps:

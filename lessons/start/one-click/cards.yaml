@@ -4,7 +4,7 @@ cards:
       Your call to another service times out. What may have happened, can you tell which, and would a longer timeout
       settle it?
     points:
-      - The request may have been lost, so nothing was done.
+      - The request may be lost, or only delayed, so that the work is still to come.
       - Or the work was done, and the answer is lost or late.
       - The caller sees the same silence in each case, so it cannot tell.
       - No timeout settles it, because a lost answer never arrives.

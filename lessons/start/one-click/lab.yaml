@@ -179,7 +179,7 @@ goals:
       - say: no second charge
         when: alice invoked and not measure applied of bank >= 2
         harm: { text: Charged twice, truth: bank has charged=60 }
-        because: The bank had already charged key 1. It took key 2 for another payment.
+        because: The bank had already charged key 1. It took the fresh key for another payment.
     tips:
       - Has the bank charged her already? Can you tell?
       - What does the bank do with a key that it has already seen?
