@@ -292,7 +292,7 @@ goals:
       text: A timestamp says when a cart was saved, but not what its writer had seen.
       truth: always
     you: rome
-    dilemma: true
+    dilemma: No choice fits both cases
     knobs: { data: stamped }
     start: write(bob cart ["TV","mug"])@1000 read(alice cart)@1500 write(alice cart ["TV","pan"])@2000 h@2500
     knows:
@@ -305,14 +305,21 @@ goals:
     cases:
       - { say: Alice never saw the mug, do: p@950, untilMs: 3200 }
       - { say: Alice swapped the mug for the pan, do: p@1020, untilMs: 3200 }
+    passed:
+      - { text: "Pan in, mug out", when: 'rome has cart=["TV","pan"]' }
+      - { text: Mug and pan are kept, truth: 'rome has cart=["TV","mug","pan"]' }
     steps:
       - say: you lose no new item
         when: not rome has cart=["TV","mug"] and (alice.read ok =["TV","mug"] or not rome has cart=["TV","pan"])
+        harm:
+          - { text: Alice's pan is missing, when: 'rome has cart=["TV","mug"]' }
+          - { text: Bob's mug is lost, truth: 'rome has cart=["TV","pan"]' }
         because:
           - { when: 'rome has cart=["TV","mug"]', text: "You ignored Alice's cart, so her pan is not in yours." }
           - text: Alice's cart was later, but she had never seen Bob's mug. Now it is gone.
       - say: you keep no removed item
         when: not alice.read ok =["TV","mug"] or rome has cart=["TV","pan"]
+        harm: { text: The removed mug stays, truth: 'rome has cart=["TV","mug","pan"] or rome has cart=["TV","mug"]' }
         because: Alice had seen the mug and taken it out, but it is still in your cart.
     tips:
       - Alice's cart has no mug. Did she take it out, or has she never seen it?
@@ -346,11 +353,18 @@ goals:
       - say: neither saw the other's change
         do: p@950 read(alice cart)@1500 write(alice cart ["TV","pan"])@2000
         untilMs: 3200
+    passed:
+      - { text: "Pan in, mug out", when: 'rome has cart=["TV","pan"]' }
+      - { text: "Mug in, pan out", when: 'rome has cart=["TV","mug"]' }
+      - { text: Mug and pan are kept, truth: 'rome has cart=["TV","mug","pan"]' }
     steps:
       - say: you lose no new item
         when: >-
           (bob.read ok =["TV","pan"] or not rome has cart=["TV","mug"])
           and (alice.read ok =["TV","mug"] or not rome has cart=["TV","pan"])
+        harm:
+          - { text: Alice's pan is missing, when: 'rome has cart=["TV","mug"]' }
+          - { text: Bob's mug is lost, truth: 'rome has cart=["TV","pan"]' }
         because:
           - when: bob.read ok =["TV","pan"]
             text: "Her cart says Rome 0, so it lacks Bob's write. It was an old cart, sent again."
@@ -363,6 +377,11 @@ goals:
         when: >-
           (not alice.read ok =["TV","mug"] or rome has cart=["TV","pan"])
           and (not bob.read ok =["TV","pan"] or rome has cart=["TV","mug"])
+        harm:
+          - text: The removed pan is back
+            when: bob.read ok =["TV","pan"]
+            truth: rome has cart=["TV","pan","mug"]
+          - { text: The removed mug stays, truth: 'rome has cart=["TV","mug","pan"] or rome has cart=["TV","mug"]' }
         because:
           - when: bob.read ok =["TV","pan"]
             text: Yours says Oslo 2, so Bob had seen the pan. He took it out, and now it is back.

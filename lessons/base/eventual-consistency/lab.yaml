@@ -256,9 +256,11 @@ goals:
       - { say: only your link to London works, do: "cut(n5|n1,n3,n4)@3000", untilMs: 14000 }
       - { say: only your link to Oslo works, do: "cut(n5|n1,n2,n4)@3000", untilMs: 14000 }
       - { say: only your link to Tokyo works, do: "cut(n5|n1,n2,n3)@3000", untilMs: 14000 }
+    passed: { text: You hear of 8pm, truth: n5 has begins="8pm" }
     steps:
       - say: you get Alice's next write
         when: n5 has begins="8pm"
+        harm: { text: You never hear of 8pm, truth: not n5 has begins="8pm" }
         because:
           - when: ever (n5 shows step=skip-sync)
             text: Alice wrote after you had stopped asking. Her copy was lost, and nobody sends it again.

@@ -263,10 +263,18 @@ goals:
       - { say: no write is under way, do: r@900, untilMs: 1400 }
       - { say: gate 2 has not reached Sydney, do: write(alice gate 2)@650 r@700, untilMs: 1400 }
       - { say: Alice has just got her OK, do: write(alice gate 2)@650 r@when(alice.write#2 ok)+1, untilMs: 1500 }
+    passed:
+      - { text: "Slower, but a safe gate", when: measure latency of bob max >= 6 }
+      - { text: "A safe gate, at once", truth: bob.read ok and measure latency of bob max <= 5 }
     steps:
-      - { say: no read is stale or goes back, when: not see stale-read and not see new-then-old }
+      - say: no read is stale or goes back
+        when: not see stale-read and not see new-then-old
+        harm:
+          - { text: Bob gets the old gate, when: see stale-read by bob }
+          - { text: "Gate 2, then gate 1", truth: bob.read ok =2 and carol.read ok =1 }
       - say: no needless check
         when: bob.read ok and (alice.write#2 invoked or measure latency of bob max <= 5)
+        harm: { text: Bob waits needlessly, truth: not alice.write#2 invoked and measure latency of bob max >= 6 }
         because: Every write reaches you before its OK. With nothing unconfirmed, your copy was safe.
     lost:
       - when: see stale-read by bob

@@ -290,13 +290,24 @@ goals:
     cases:
       - { say: the network is healthy, untilMs: 1300 }
       - { say: you are cut off, do: p@250, untilMs: 1300 }
+    passed:
+      - { text: "Refused: the block holds", when: carol.read fail key login }
+      - { text: "Fast likes, no way in", truth: carol.read ok key login and not carol.read ok =allowed key login }
     steps:
       - say: likes within 10 ms
         when: carol.read ok key likes before 352
+        harm:
+          - { text: Carol's page breaks, when: carol.read fail key likes }
+          - { text: The likes come late, when: carol.read ok key likes }
+          - { text: Carol's page hangs, truth: not carol.read ok key likes }
       - say: no block is missed
         when: carol.read invoked key login and not carol.read ok =allowed key login
+        harm: { text: Blocked Carol gets in, truth: carol.read ok =allowed key login }
       - say: no hang or needless error
         when: carol.read returned key login
+        harm:
+          - { text: Carol gets only an error, when: carol.read fail key login }
+          - { text: Carol's login hangs, truth: carol.read invoked key login and not carol.read ok key login }
         because:
           - when: ever (n3 shows status-n2=replied and n3 shows key=login)
             text: You had your reply, and nothing more came. Carol's page hung.
