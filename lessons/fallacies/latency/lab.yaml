@@ -148,13 +148,13 @@ knobs:
         # Two answers that leave together then arrive together.
         network: { bandwidth: null }
         set: { alice.parts: [account, ads, cart, product after cart, seller after product], alice.callsInFlight: 2 }
+      nearby: { label: "1,000 prices, next door", without: [bob, dave, cdn] }
+      tea: { label: one price from a CDN, without: [carol], set: { alice.items: 1, alice.servers: [cdn] } }
       empty-cart:
         label: three parts
         without: [bob, carol, dave, cdn]
         network: { bandwidth: null }
         set: { alice.parts: [account, ads, cart], alice.callsInFlight: 2 }
-      nearby: { label: "1,000 prices, next door", without: [bob, dave, cdn] }
-      tea: { label: one price from a CDN, without: [carol], set: { alice.items: 1, alice.servers: [cdn] } }
   lookup:
     label: time to look up a price
     values:
