@@ -449,7 +449,7 @@ goals:
             truth: knob path=narrow and s1 shows payload=1460
       - say: wide paths stay efficient
         when: knob path=narrow or not s1 shows payload=1240
-        harm: { text: "8 packets, where 7 fit", truth: knob path=wide and s1 shows payload=1240 }
+        harm: { text: A wide path is underused, truth: knob path=wide and s1 shows payload=1240 }
         because:
           text: This path takes 1,500 bytes, and the loss was chance. Now every large reply on the connection needs extra packets.
           truth: knob path=wide
