@@ -1,9 +1,16 @@
 // How a machine's page changes: by a choice, by going on to the next case, and by going back.
 
-import { runOfJudgedCase, runOfOpenCase } from '../../../../course/play/machine-run.ts'
+import type { Page } from '../../../../course/lesson/page.ts'
+import {
+  runOfJudgedCase,
+  runOfJudgedCaseInSlices,
+  runOfOpenCase,
+  sessionOfCase,
+  sessionOfCaseInSlices,
+} from '../../../../course/play/machine-run.ts'
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { memoizeWeakly } from '../../../../engine/kernel/memoize-last.ts'
-import { runToCompletion, SharedWork } from '../../../../engine/kernel/sliced.ts'
+import { runToCompletion, SharedWork, type Sliced } from '../../../../engine/kernel/sliced.ts'
 import { nextTrialOf, type Trial, trialsOfSolution } from '../../../../engine/lab/tasks/trial.ts'
 import { findRetry } from '../../../../engine/player/machine/retry.ts'
 import {
@@ -12,6 +19,8 @@ import {
   type JudgedVisit,
   keptStepsOfHorns,
   type Turn,
+  turnAfterCase,
+  turnAfterChoice,
   type Visit,
   visitOfRetry,
   visitOfTrial,
@@ -88,7 +97,7 @@ export const withCredit = (state: Opened): Transition => {
   if (task.isReached || task.visit.phase !== 'judged') return { state }
   const failed = failedTryOfTrial(task.visit.trial)
   if (!isWon(task)) return { state, ...(failed && { events: [eventOfFailedTry(state, failed)] }) }
-  const code = withoutMotion(state).run.session.runCode()
+  const code = sessionOfCase(task.visit.trial, task.visit.caseIndex).runCode()
   return {
     state: { ...state, task: { ...task, isReached: true, tipsShown: 0 } },
     events: [{ kind: 'goal-reached', lesson: lesson.id, goal: task.goal.id, code }],
@@ -112,17 +121,35 @@ export const withRetry = (state: Opened<JudgedVisit>): Opened => {
   return withTurn(state, { visit: visitOfRetry(visit, runToCompletion(retryOf(visit).wait())), scenes: [] })
 }
 
-const unfinishedChoicesOf = memoizeWeakly(({ trial, situation }: ChoosingVisit) =>
-  situation.choices.map(choice => nextTrialOf(trial, choice)),
-)
+/** What the screens after a turn will need: the case that has just ended, and the verdict if there is one. */
+function* prepareRuns(visit: Visit, page: Page): Sliced<void> {
+  const { trial } = visit
+  if (trial.previous) yield* sessionOfCaseInSlices(trial, trial.previous.caseIndex)
+  if (visit.phase === 'case-over') yield* prepareRuns(turnAfterCase(visit).visit, page)
+  if (visit.phase === 'judged') yield* runOfJudgedCaseInSlices(trial, visit.caseIndex, page)
+}
+
+function* prepareChoice(visit: ChoosingVisit, choice: string, page: Page): Sliced<void> {
+  yield* nextTrialOf(visit.trial, choice).wait()
+  yield* prepareRuns(turnAfterChoice(visit, choice).visit, page)
+}
+
+function* prepareVerdict(visit: Visit, page: Page): Sliced<void> {
+  yield* prepareRuns(visit, page)
+  if (visit.phase === 'judged' && visit.outcome === 'lost') yield* retryOf(visit).wait()
+}
+
+const queues = new WeakMap<Visit, Sliced<void>[]>()
 
 /** Computes one slice of what the next key will need, while the learner reads. False when done. */
-export const prepareNextKey = (visit: Visit): boolean => {
-  if (visit.phase !== 'choosing')
-    return visit.phase === 'judged' && visit.outcome === 'lost' && retryOf(visit).advance()
+export const prepareNextKey = (visit: Visit, page: Page): boolean => {
+  const queue = queues.getOrInsertComputed(visit, () =>
+    visit.phase === 'choosing'
+      ? visit.situation.choices.map(choice => prepareChoice(visit, choice, page))
+      : [prepareVerdict(visit, page)],
+  )
   // The choices take turns, so that a slow one holds up no other.
-  const queue = unfinishedChoicesOf(visit)
   const work = queue.shift()
-  if (work?.advance()) queue.push(work)
+  if (work && !work.next().done) queue.push(work)
   return work !== undefined
 }

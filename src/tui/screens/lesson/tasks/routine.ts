@@ -73,7 +73,7 @@ export const routineKind: TaskKind<RoutineTask> = {
   keys: [within(openedOf, ROUTINE_KEYS, result => result)],
   hasOwnFooter,
   hasOptionsOnStage: true,
-  workAhead: ({ task }) => task.visit !== null && prepareNextKey(task.visit),
+  workAhead: state => state.task.visit !== null && prepareNextKey(state.task.visit, currentPageOf(state)),
   judge: state => ({ state: state.task.visit ? withVerdict(state as Opened) : state }),
   words: routineGoalWords,
   wholePane: verdictPaneOf,
