@@ -62,16 +62,18 @@ const solve = async (terminal: RunningTerminal, lesson: Lesson, id: string): Pro
   else await press(terminal, '\r', 'The goal is still open')
 }
 
+const AT_A_STOP = /space (re)?play|enter play/
+
 /** Answers, and lets the run go from stop to stop until the right option has its mark. Ends on the answer's page. */
 const predict = async (terminal: RunningTerminal, answer: Page): Promise<void> => {
   const isMarked = (): boolean => /^ *✓ \d\)? /m.test(terminal.screen())
-  await press(terminal, '1', /space (play|replay|pause)/)
+  await press(terminal, '1', /space (play|replay|pause)|enter (play|jump)/)
   terminal.send('++++')
-  await terminal.runUntil(/space (re)?play/)
+  await terminal.runUntil(AT_A_STOP)
   while (!isMarked()) {
     const atStop = terminal.screen()
     terminal.send(' ')
-    await terminal.runUntil(() => terminal.screen() !== atStop && /space (re)?play/.test(terminal.screen()))
+    await terminal.runUntil(() => terminal.screen() !== atStop && AT_A_STOP.test(terminal.screen()))
   }
   const [paragraph] = inlinesOfBlock(answer.blocks[0])
   const firstWords = paragraph

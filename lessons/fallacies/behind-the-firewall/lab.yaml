@@ -422,7 +422,7 @@ goals:
       - { text: A customer gets her $500, when: support ok }
       - { text: The website gets its answer, when: program.read ok }
       - { text: The stranger gets nothing, when: you fail }
-      - { text: The intruder gets nothing, truth: program.write fail }
+      - { text: The $500 is refused, truth: program.write fail }
     steps:
       - say: the shop still works
         when: not support fail and not program.read fail
@@ -434,7 +434,7 @@ goals:
             text: That was the support desk, whose job is to pay refunds.
           - text: The website has to look refunds up, to show them to customers.
             truth: program.read fail
-      - say: attackers get nothing
+      - say: both attacks fail
         when: not you ok and not program.write ok
         harm:
           - { text: A stranger reads refunds, when: you ok }
@@ -514,7 +514,7 @@ goals:
       - { say: a token taken from Bob, knobs: { cheat: borrow }, do: append(bob login)@0, untilMs: 1200 }
     passed:
       - { text: Alice sees her orders, when: knob cheat=none, truth: program.get ok }
-      - { text: The intruder gets nothing, truth: program.get fail }
+      - { text: Her orders stay private, truth: program.get fail }
     steps:
       - say: Alice can see them
         when: not (alice ok and program.get fail)

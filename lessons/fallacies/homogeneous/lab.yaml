@@ -54,7 +54,7 @@ story:
   refused put: The server refuses UTF-8
   refused write: The old server refuses the order
   unanswered: "{client} gives up waiting"
-  lost answer: A packet is too big for the tunnel
+  lost answer: A packet is lost on its way
   filtered: The firewall drops the warning
   flow forgotten: The firewall forgets the connection
   unknown flow: "{node} drops an old connection's packet // {node} drops {times} packets of an old connection"
@@ -380,7 +380,7 @@ predictions:
       - say: A name with 7 characters
         why: Latin-1 takes each byte for one character, so the ü turns into two.
         truth: bob.get ok ="MÃ¼ller"
-      - say: The name with ? for ü
+      - say: The name with a placeholder for ü
         why: That happens the other way round, because Latin-1's ü is not valid in UTF-8.
         truth: bob.get ok ="M�ller"
 

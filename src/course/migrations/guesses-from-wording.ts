@@ -81,7 +81,8 @@ const stepWithGuesses = (step: Step): Step => {
   )
   const denies = /^(no|none|nobody|nothing) /.test(say) && examples.some(text => /^[\d.,]+( ?%| m?s)?$/.test(text))
   const total = examples.some(text => !text.includes(' ')) ? /^all (\S*\d\S*) /.exec(say)?.[1] : undefined
-  const causes = typeof because === 'string' && !ADVICE.test(because) ? [] : textEntriesOf(because)
+  const entries = textEntriesOf(because)
+  const causes = entries.some(({ text }) => ADVICE.test(text)) ? entries : []
   return {
     ...(denies && { denies }),
     ...(total !== undefined && { total }),
