@@ -176,7 +176,7 @@ const IN_ROUND_KEYS: QuizKeys = [
   {
     ...SKIP,
     when: ({ currentQuestionState: quiz }) => !quiz?.feedback && !quiz?.answerBeingSaved,
-    footer: { label: 'skip', priority: -1 },
+    footer: { label: 'skip', priority: -1, isLast: true, isQuiet: true },
     press: state => ({ ...leave(state), report: 'skipped' }),
   },
   {

@@ -81,7 +81,7 @@ const PLAYING_KEYS: Table = [
   { ...ENTER, footer: { label: 'play', priority: 2 }, press: (state, context) => play(state, context, state.cursor) },
   {
     ...SKIP,
-    footer: { label: 'skip it', priority: 1 },
+    footer: { label: 'skip it', priority: 1, isLast: true, isQuiet: true },
     press: state => withReport({ ...state, playing: state.cursor }, 'skipped'),
   },
   {
