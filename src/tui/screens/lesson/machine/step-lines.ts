@@ -39,31 +39,32 @@ const rowOfStep = (step: ToldStep, note: string | null, { glyph }: Theme): Line 
   return [...line(`${glyph[mark]} `, tone), ...line(labelOfStep(step)), ...(note ? line(`, ${note}`, tone) : [])]
 }
 
-/** Explains the marks, where the rows have no room for their notes. */
-const legendOf = (steps: readonly ToldStep[], { glyph }: Theme): string => {
-  const has = (wanted: ToldStep['kind']): boolean => steps.some(({ kind }) => kind === wanted)
-  if (has('repeated')) return `${glyph.again} as you chose before`
-  return has('forced') ? `${glyph.dot} no other choice` : ''
-}
-
 /** One step a row. If those are too many, the earliest give way. */
 export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words => {
   if (steps.length === 0) return null
   const spoken = steps.map(step => [labelOfStep(step), noteOn(step, caseIndex) ?? []].flat().join(', '))
   return aloud(`Your steps: ${spoken.join('; ')}.`, ({ columns, theme }) => {
     const noted = steps.map(step => rowOfStep(step, noteOn(step, caseIndex), theme))
-    const hasNotes = noted.every(row => lineWidth(row) + 2 <= columns)
-    const rows = hasNotes ? noted : steps.map(step => rowOfStep(step, null, theme))
+    const hasNotes = noted.every((row, index) => steps[index]!.kind !== 'repeated' || lineWidth(row) + 2 <= columns)
+    // The heading can explain a repeated step, but a forced one always says that it was not the learner's.
+    const rows = steps.map((step, index) =>
+      hasNotes || step.kind !== 'repeated' ? noted[index]! : rowOfStep(step, null, theme),
+    )
     const listFrom = (first: number): Words => {
       const title = first === 0 ? 'your steps' : 'your last steps'
-      const legend = hasNotes ? '' : legendOf(steps.slice(first), theme)
+      const needsLegend = !hasNotes && steps.slice(first).some(({ kind }) => kind === 'repeated')
+      const legend = needsLegend ? `${theme.glyph.again} as you chose before` : ''
       return stacked(
         [drawPanelHeading(title, legend, columns, theme)],
         ...rows.slice(first).map(row => wrapped(row.slice(1), [...line('  '), row[0]!])),
       )
     }
     const all = [...line('you', 'dim'), ...rows.flatMap(row => [...line(' '), ...row])]
-    const last = truncateLine([...line(`${theme.glyph.ellipsis} `, 'dim'), ...rows.at(-1)!], columns, theme)
+    const last = truncateLine(
+      [...line(`${theme.glyph.ellipsis} `, 'dim'), ...rows.at(steps.findLastIndex(({ kind }) => kind !== 'forced'))!],
+      columns,
+      theme,
+    )
     const shorter = lineWidth(all) <= columns ? [[all]] : [...rows.slice(1).map((_, at) => listFrom(at + 1)), [last]]
     return oneOf(listFrom(0), ...shorter)
   })
