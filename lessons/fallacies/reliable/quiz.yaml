@@ -100,7 +100,7 @@ items:
     low: The attempts multiply. Every attempt of one layer causes two in the next.
     high: Each of the four layers makes only two attempts, the first and one retry.
   - id: what-drains
-    page: be-orders
+    page: let-it-recover
     assumed: The callers assumed that any fault is brief, so that a retry will work.
     kind: multiple
     stem: Retries keep a service overloaded after the original fault is fixed. What lets it recover?
