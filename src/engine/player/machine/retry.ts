@@ -1,5 +1,5 @@
 import type { Sliced } from '../../kernel/sliced.ts'
-import { choicesIn, decisionsOf, nextTrialOf, openSituationOf, type Trial } from '../../lab/tasks/trial.ts'
+import { choicesIn, decisionsOf, nextTrialOf, openSituationOf, resultOf, type Trial } from '../../lab/tasks/trial.ts'
 import { brokenStepsOf, keptStepsOf } from '../routine-verdict.ts'
 
 /** How many routines are tried before the learner goes back to where they left the author's solution. */
@@ -8,16 +8,19 @@ const MAX_POSITIONS = 300
 /** Whether a routine does better than the one that failed. Undefined while that depends on further choices. */
 type Judge = (trial: Trial) => boolean | undefined
 
-/** The case must lose the harm that was named, and gain none. Another mistake in it may stay, and is named next. */
+/**
+ * The routine must win, because a right choice can often be changed so that one case passes at the cost of the next.
+ * It is enough to lose the harm that was named if the case has another mistake, which is then named next.
+ */
 const avoidsHarm =
   (failed: Trial, caseIndex: number): Judge =>
   trial => {
-    const result = trial.results[caseIndex]
-    if (result === undefined || result.kind === 'asks') return openSituationOf(trial) === null ? false : undefined
+    if (openSituationOf(trial) !== null) return undefined
+    const { kind, session } = resultOf(trial)
+    if (kind === 'passed' || trial.caseIndex !== caseIndex) return kind === 'passed'
     const others = brokenStepsOf(failed, caseIndex).slice(1)
     const broken = brokenStepsOf(trial, caseIndex)
-    const hasOnlyOthers = result.session.ended && broken.length > 0 && broken.every(step => others.includes(step))
-    return result.kind === 'passed' || hasOnlyOthers
+    return session.ended && broken.length > 0 && broken.every(step => others.includes(step))
   }
 
 const keepsNewStep =

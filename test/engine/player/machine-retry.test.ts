@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest'
+import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../../../src/engine/lab/tasks/lab-evaluator.ts'
+import { startTrial, trialsAfterChoices } from '../../../src/engine/lab/tasks/trial.ts'
+import { findRetry } from '../../../src/engine/player/machine/retry.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+
+const lab = resolveLabWithBuiltIns(bundledCourse.lesson('fallacies/latency').lab)
+// Without its dead end, a mistake at the first decision shows only after the last.
+const goal = { ...lab.goals.find(({ id }) => id === 'be-the-cdn'), deadEnds: [] }
+
+const keptAfter = choices => {
+  const [failed] = trialsAfterChoices(startTrial(lab, goal), choices)
+  expect(failed.results.at(-1).kind).toBe('failed')
+  return runToCompletion(findRetry(failed, failed.caseIndex, [])).routine.map(({ choice }) => choice)
+}
+
+it('does not blame a right choice whose alternative would pass one case and fail the next', () => {
+  expect(keptAfter(['fetch', 'serve', 'fetch'])).toEqual([])
+})
+
+it('keeps the right choices before the wrong one', () => {
+  expect(keptAfter(['join', 'serve', 'serve'])).toEqual(['join', 'serve'])
+  expect(keptAfter(['join', 'fetch', 'fetch'])).toEqual(['join'])
+})
