@@ -280,7 +280,7 @@ goals:
           - when: measure latency of alice max >= 700
             text: Each call waited for the one before, so five calls took five round trips.
           - when: not alice shows step="ask cart" before 100
-            text: The cart left late, and only its answer names the product, which names the seller. That made four round trips.
+            text: The cart left late, and only its answer names the product, which names the seller. That chain alone takes three round trips, so it has to start first.
             truth: measure latency of alice >= 600 and measure latency of alice <= 601
           - text: That was four round trips. Three are enough, if the other calls go alongside cart, product and seller.
             truth: measure latency of alice >= 600 and measure latency of alice <= 601
@@ -350,18 +350,22 @@ goals:
     steps:
       - say: at most 2 calls to the shop
         when: measure ok of alice,dave = 4 and measure fact fetches of cdn <= 2
-        harm: { text: Too many calls, truth: measure fact fetches of cdn >= 3 }
+        harm:
+          - { text: Both calls spent at once, when: measure fact fetches of cdn >= 2 before 1000 }
+          - { text: Too many calls, truth: measure fact fetches of cdn >= 3 }
         because:
-          - when: measure fact fetches of cdn >= 2 before 1000
-            text: When Dave first came, the price was already on its way, but you asked for it again.
-          - text: At 30 s your copy was recent enough, but you made Alice wait for the shop.
-            truth: alice.read#2 ok and not alice.read#2 ok before 30020
+          text: At 30 s your copy was recent enough, but you made Alice wait for the shop.
+          truth: alice.read#2 ok and not alice.read#2 ok before 30020
       - say: no price is over 60 s out of date
         when: not measure staleness max >= 60001
         harm: { text: Dave sees an old price, truth: see stale-read by dave }
         because:
           text: Nobody told you of the new price, so Dave's was 80 s out of date.
           truth: measure staleness max >= 79000 and measure staleness max <= 81000
+    lost:
+      - when: measure fact fetches of cdn >= 2 before 1000
+        because: You asked the shop for a price that was already on its way. That leaves no call for later.
+        breaks: 1
     tips:
       - Can you tell whether your copy is still right? What can you tell?
       - A copy under a minute old cannot be more than a minute out of date. And one answer can serve two visitors.
