@@ -176,9 +176,9 @@ const pageLatencies = async (program: string, { lesson, page, letters }: Target,
   const args = [program, 'learn', lesson, '--page', page.id]
   const terminal = startTerminal({ ...SIZE, command: process.execPath, args })
   try {
-    await terminal.runUntil(/space (run|stop|play|replay|pause|jump)|make a move/)
+    await terminal.runUntil(/\? keys/)
     const times = await keyLatencies(terminal, WARM_UP_KEYS + count, async () => {
-      if (/space (stop|pause)| playing| skipping/.test(terminal.screen())) return
+      if (/space (stop|pause)|enter jump| playing| skipping/.test(terminal.screen())) return
       for (const key of `!${letters} `) {
         terminal.send(key)
         await pause(100)

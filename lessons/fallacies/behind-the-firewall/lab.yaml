@@ -522,7 +522,7 @@ goals:
         because:
           text: Alice had logged in, and that token was her own.
           truth: knob cheat=none
-      - say: no theft while she's away
+      - say: nobody else gets her orders
         when: knob cheat=none or not program.get ok
         harm: { text: Her orders are stolen, truth: program.get ok and not alice invoked }
         because:

@@ -26,8 +26,8 @@ interface Memory {
   readonly endings: { readonly [caseIndex: number]: string }
   /** The rules of the routines that have failed, and the latest failure's case until the learner has seen it pass. */
   readonly lastTry: { readonly rules: readonly Rule[]; readonly caseIndex: number | null }
-  /** The rules to which trying again has led back, because they did the harm. */
-  readonly blamed: readonly Rule[]
+  /** The choices to which trying again has led back. After other earlier choices, the same one may be right. */
+  readonly blamed: readonly { readonly decision: Trial; readonly choice: string }[]
   /** In a dilemma, the routines that have each kept a step which no later one has. */
   readonly horns: readonly TriedCase[]
 }
@@ -120,7 +120,8 @@ export const visitOfTrial = (trial: Trial, earlier?: Visit): Visit => {
 
 /** Goes back to one of the decisions of a routine that has failed. */
 export const visitOfRetry = (failed: JudgedVisit, decision: Trial): Visit => {
-  const blamed = [...failed.blamed, ...failed.trial.routine.slice(decision.routine.length).slice(0, 1)]
+  const rule = failed.trial.routine[decision.routine.length]
+  const blamed = rule ? [...failed.blamed, { decision, choice: rule.choice }] : failed.blamed
   return visitOfTrial(decision, { ...failed, blamed })
 }
 

@@ -3,7 +3,6 @@
 import { currentPageOf } from '../../../../course/play/page-position.ts'
 import { joinWithAnd } from '../../../../engine/kernel/join-words.ts'
 import type { GoalPart } from '../../../../engine/lab/definition/tasks.ts'
-import type { Rule } from '../../../../engine/lab/run/operator.ts'
 import { breaksStep, isStepKept } from '../../../../engine/lab/tasks/trial.ts'
 import { choicesFrom, labelIn } from '../../../../engine/player/machine/steps.ts'
 import type { ChoosingVisit, JudgedVisit } from '../../../../engine/player/machine/visit.ts'
@@ -22,10 +21,8 @@ import { solvedPaneOf } from './goal.ts'
 import { openChoiceOf, type RoutineState, settledVerdictOf } from './routine-state.ts'
 import type { NumberedControl } from './task-kind.ts'
 
-const isAmong = (rules: readonly Rule[], { situation }: ChoosingVisit, choice: string): boolean =>
-  rules.some(rule => rule.situation === situation.id && rule.choice === choice)
-
-const wasTried = (visit: ChoosingVisit, choice: string): boolean => isAmong(visit.blamed, visit, choice)
+const wasTried = ({ blamed, trial }: ChoosingVisit, choice: string): boolean =>
+  blamed.some(one => one.decision === trial && one.choice === choice)
 
 /** A choice that was only part of a failed try may well be right, so its note must not sound like a warning. */
 const noteOn = (visit: ChoosingVisit, choice: string): Pick<NumberedControl, 'note'> => {
