@@ -205,7 +205,7 @@ base/acid-or-base/lesson.md:
     hash: "004f24b9"
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "48e39e6e" }
   So let every writer first: { tried: PostgreSQL 15.18, hash: "7f44271f" }
-  After an abort rerun the: { tried: PostgreSQL 15.18, test: acid-or-base.all, hash: "bf1c9620" }
+  After an abort rerun the: { tried: PostgreSQL 15.18, test: acid-or-base.all, hash: "b4c1062c" }
 base/acid-or-base/quiz.yaml:
   sold-twice: { tried: PostgreSQL 18.6, hash: "9d9d0f18" }
 base/basically-available/lesson.md:
@@ -223,7 +223,7 @@ base/eventual-consistency/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "9e57049e" }
   snippet 2: { tried: Node 20.20.2 and 26.10.0, test: eventual-consistency, hash: "57cded1e" }
   In tests use Vitest's expect.poll: { tried: Vitest 4.1.12 and 5.1.2, hash: "da54d413" }
-  Like you as Sydney each: { notAdvice: It names a part of the lesson's own code or picture }
+  Like you each replica starts: { notAdvice: It names a part of the lesson's own code or picture }
 base/soft-state/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "d2abc347" }
 base/tunable-consistency/lesson.md:
@@ -237,7 +237,7 @@ cap/availability/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "b760156f" }
 cap/consistency/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "55159c2d" }
-  A replica's newest entry is: { notAdvice: It names a part of the lesson's own code or picture }
+  A replica's newest is never: { notAdvice: It names a part of the lesson's own code or picture }
 cap/cp-or-ap/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "2f5ee7ba" }
 cap/misconceptions/lesson.md:

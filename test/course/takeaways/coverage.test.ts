@@ -8,7 +8,7 @@ const STATELESS = [
   'challenges/debugging/in-code',
   'failures/proof-of-work/mining-in-code',
   'fallacies/behind-the-firewall/in-code',
-  'fallacies/transport-cost/to-remember/more',
+  'fallacies/transport-cost/in-code',
   'scaling/sharding/in-code',
 ]
 

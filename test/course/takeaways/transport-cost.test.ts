@@ -8,7 +8,7 @@ const jsonOf = async (response: Response) => JSON.parse(gunzipSync(await respons
 const get = (etag?: string) => ({ headers: new Headers(etag ? { 'if-none-match': etag } : {}) })
 
 takeaway(
-  'fallacies/transport-cost/to-remember/more',
+  'fallacies/transport-cost/in-code',
   'sends the shown fields to concurrent callers, and to no shared cache',
   async load => {
     const { prepare, respond } = load()
@@ -21,7 +21,7 @@ takeaway(
 )
 
 takeaway(
-  'fallacies/transport-cost/to-remember/more',
+  'fallacies/transport-cost/in-code',
   'recognises its ETag after a restart, even if a proxy weakened it',
   load => {
     const before = load()
@@ -32,29 +32,25 @@ takeaway(
   },
 )
 
-takeaway('fallacies/transport-cost/to-remember/more', 'sends an edit again if the reply was lost', async load => {
+takeaway('fallacies/transport-cost/in-code', 'sends an edit again if the reply was lost', async load => {
   const { prepare, respond } = load()
   const [request, edited] = [get(prepare(profile).etag), prepare({ ...profile, bio: 'Coffee' })]
   respond(request, edited)
   expect(await jsonOf(respond(request, edited))).toMatchObject({ bio: 'Coffee' })
 })
 
-takeaway('fallacies/transport-cost/to-remember/more', 'declares its body as gzipped JSON', load => {
+takeaway('fallacies/transport-cost/in-code', 'declares its body as gzipped JSON', load => {
   const { prepare, respond } = load()
   const { headers } = respond(get(), prepare(profile))
   expect(headers.get('content-type')).toBe('application/json')
   expect(headers.get('content-encoding')).toBe('gzip')
 })
 
-takeaway(
-  'fallacies/transport-cost/to-remember/more',
-  'sends JSON that fetch can read over HTTP, and then a 304',
-  async load => {
-    const { prepare, respond } = load()
-    const url = await serveHandler(request => respond(request, prepare(profile)))
-    const first = await fetch(url)
-    expect(await first.json()).toEqual({ name: 'Alice', bio: 'Tea' })
-    const second = await fetch(url, get(first.headers.get('etag')))
-    expect([second.status, await second.text()]).toEqual([304, ''])
-  },
-)
+takeaway('fallacies/transport-cost/in-code', 'sends JSON that fetch can read over HTTP, and then a 304', async load => {
+  const { prepare, respond } = load()
+  const url = await serveHandler(request => respond(request, prepare(profile)))
+  const first = await fetch(url)
+  expect(await first.json()).toEqual({ name: 'Alice', bio: 'Tea' })
+  const second = await fetch(url, get(first.headers.get('etag')))
+  expect([second.status, await second.text()]).toEqual([304, ''])
+})
