@@ -8,6 +8,7 @@ import { allLessons } from '../../src/course/content/catalogue/course.ts'
 import { parseHistory } from '../../src/engine/check/history/parse-history.ts'
 import { ContentError } from '../../src/files/content-error.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { report, tracks } from './samples.ts'
 import { netsplit } from './session.ts'
 
@@ -85,7 +86,7 @@ describe('list and lab --list', () => {
     await expect(formatTrackList(tracks, true)).toMatchFileSnapshot('golden/list.txt')
   })
 
-  test('teach takes a route that list names, and hands out no file for it', async () => {
+  test.runIf(sweepsAreWhole)('teach takes a route that list names, and hands out no file for it', async () => {
     const { out } = await netsplit(['teach', 'interview'])
     expect(out).toContain('netsplit learn interview --workshop')
     expect(out).not.toMatch(/your copy of|no time for/)

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { currentPageOf } from '../../src/course/content/play/page-position.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { netsplit } from './session.ts'
 
 const HOTEL = ['run', 'cap/cp-or-ap', '--page', 'who-gets-the-room']
@@ -67,7 +68,7 @@ describe('run --what-if', () => {
     expect(story.findLast(({ text }) => text.includes('gives up')).atUs).toBe(22e6)
   })
 
-  it('cuts off a run that would be huge, and says so', async () => {
+  it.runIf(sweepsAreWhole)('cuts off a run that would be huge, and says so', async () => {
     const { isCutOff, remarks } = await json([...HOTEL, ...whatIf('store.heartbeatMs=0.01')])
     expect([isCutOff, remarks]).toEqual([true, [expect.stringContaining('cut off')]])
   })

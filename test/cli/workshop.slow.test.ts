@@ -11,6 +11,7 @@ import { currentIncidentShareText } from '../../src/tui/screens/incident/levels.
 import { optionOrderOf } from '../../src/tui/screens/question/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { folderWith } from './folder-with.ts'
 import { netsplit } from './session.ts'
 
@@ -132,7 +133,7 @@ describe('teach', () => {
     expect(short).not.toContain('The catch')
   })
 
-  it('never lists the winning moves as a mistake', () => {
+  it.runIf(sweepsAreWhole)('never lists the winning moves as a mistake', () => {
     const untimed = text => text.replace(/, (at the same moment|then)/g, ',')
     const mistakes = lessons.flatMap(one =>
       one.pages.flatMap(page => {

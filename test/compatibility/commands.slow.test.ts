@@ -10,7 +10,7 @@ const release = RELEASES.at(-1)
 const isDear = ([line, { fields }]) => !fields && /^(teach|notes|sweep) |--sheet/.test(line)
 const commands = readSample(released(release), 'commands')
 
-it.each([...commands.filter(command => !isDear(command)), ...sample(commands.filter(isDear), 3)])(
+it.each([...commands.filter(command => !isDear(command)), ...sample(commands.filter(isDear), 1)])(
   "the last release's manual shows netsplit %s",
   async (line, { progress, exit, screen = false, fields = [] }) => {
     const user = userOf(release, progress && [progress])

@@ -10,7 +10,7 @@ const printed = async (...args) => {
   return out
 }
 
-it.each(sample(samplesOf('what-ifs'), 20))(
+it.each(sample(samplesOf('what-ifs'), 12))(
   '%s of %s gives the same history and counts',
   async (code, release, before) => {
     const course = before.lessons ? ['--lessons', released(release, before.lessons)] : []

@@ -80,7 +80,7 @@ const parts = loadCoursePartsForLessonCheck('lessons', undefined, { ...evaluator
 
 const drawn = sample(
   sampled.labs(parts, ({ name }) => name),
-  5,
+  3,
   'proved',
 )
 const proved = parts.filter(part => drawn.includes(part) || part.name === 'labs')

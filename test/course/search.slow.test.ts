@@ -3,6 +3,7 @@ import { allLessons } from '../../src/course/content/catalogue/course.ts'
 import { searchOf } from '../../src/course/search/course-search.ts'
 import { netsplit } from '../cli/session.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { sample } from '../support/sample.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { NAMES_BY_SUBJECT } from './names-by-subject.ts'
 
@@ -29,8 +30,8 @@ const openQuestions = bundledCourse.index.routes.flatMap(({ next }) => next.filt
 
 it('each question that a story leaves open finds its lesson first, after / and in explain', async () => {
   expect(openQuestions).toHaveLength(12)
-  for (const { id, ask } of openQuestions) {
-    expect.soft(firstHit(ask), ask).toBe(id)
+  for (const { id, ask } of openQuestions) expect.soft(firstHit(ask), ask).toBe(id)
+  for (const { id, ask } of sample(openQuestions, 2)) {
     const { out } = await netsplit(['explain', ...ask.toLowerCase().replace(/[?,.]/g, '').split(' ')])
     expect.soft(/netsplit learn (\S+)/.exec(out)?.[1], ask).toBe(id)
   }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { skipWithout } from '../support/platform.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { playScript, svgRowsOf } from './picture.ts'
 import { PICTURE_SCRIPTS } from './picture-scripts.ts'
 
@@ -12,7 +13,9 @@ it('the README and the guides show the pictures that have a script, the experime
   expect(shown.toSorted()).toEqual(Object.keys(PICTURE_SCRIPTS).toSorted())
 })
 
-it.each(Object.entries(PICTURE_SCRIPTS))('%s has the screens that its script reaches today', async (file, script) => {
+const filmedAgain = Object.entries(PICTURE_SCRIPTS).filter(([file]) => sweepsAreWhole || file === 'docs/experiment.svg')
+
+it.each(filmedAgain)('%s has the screens that its script reaches today', async (file, script) => {
   skipWithout('a POSIX terminal')
   // Each version of a row is one line, within a group if it is animated.
   const filmed = new Set([

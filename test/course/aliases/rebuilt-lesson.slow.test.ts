@@ -23,6 +23,7 @@ import { netsplit } from '../../cli/session.ts'
 import { released } from '../../compatibility/samples.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 import { Trial } from '../../tui/app/trial.ts'
 
 const ID = 'fallacies/topology'
@@ -225,14 +226,17 @@ describe('saved progress', () => {
   })
 })
 
-it('lesson check objects to an unused goal or prediction only in a lesson without aliases', async () => {
-  courseWith('careless', pages => pages.toSpliced(4, 1))
-  const check = async (name: string) => {
-    const { out, err } = await netsplit(['lesson', 'check', join(root, name, ID)])
-    return out + err
-  }
-  expect(await check('careless')).toContain('no page sets the goal dial')
-  const report = await check('after')
-  expect(report).toContain('2 goals')
-  expect(report).not.toMatch(/no page (sets|asks)/)
-})
+it.runIf(sweepsAreWhole)(
+  'lesson check objects to an unused goal or prediction only in a lesson without aliases',
+  async () => {
+    courseWith('careless', pages => pages.toSpliced(4, 1))
+    const check = async (name: string) => {
+      const { out, err } = await netsplit(['lesson', 'check', join(root, name, ID)])
+      return out + err
+    }
+    expect(await check('careless')).toContain('no page sets the goal dial')
+    const report = await check('after')
+    expect(report).toContain('2 goals')
+    expect(report).not.toMatch(/no page (sets|asks)/)
+  },
+)

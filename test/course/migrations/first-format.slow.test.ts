@@ -15,6 +15,7 @@ import { runLab } from '../../../src/engine/lab/run/run-lab.ts'
 import { createLabEvaluator } from '../../../src/engine/player/tasks/lab-evaluator.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse as bundled } from '../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 
 const RELEASED = 'test/released/f186573'
 const LESSONS = `${RELEASED}/lessons`
@@ -95,7 +96,7 @@ describe('lessons in the first format', () => {
     expect(shown).not.toContain('baseMs')
   })
 
-  it('pass the check, but for the lines that need a removed feature', () => {
+  it.runIf(sweepsAreWhole)('pass the check, but for the lines that need a removed feature', () => {
     const lines = loadCoursePartsForLessonCheck(LESSONS, bundled).map(part =>
       part.check().errors.map(({ line }) => line),
     )

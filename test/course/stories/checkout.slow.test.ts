@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { currentPageOf } from '../../../src/course/content/play/page-position.ts'
 import { parseMeasureExpression } from '../../../src/engine/lab/language/measure-expression.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 import { Trial } from '../../tui/app/trial.ts'
 import { snippetsOf } from '../takeaways/blocks.ts'
 import { describeFaultGoals, gaveUp, opsOf } from './fault-goals.ts'
@@ -55,7 +56,7 @@ describe('the pages on a lost answer', () => {
   })
 })
 
-describe('a certificate rotation', () => {
+describe.runIf(sweepsAreWhole)('a certificate rotation', () => {
   const rotationAfter = keys =>
     keys
       .split(' ')

@@ -15,7 +15,7 @@ const chargedIn = ({ world: { nodes } }) =>
 
 describe('whatever the learner breaks', () => {
   const mostSales = opening =>
-    Math.max(...[...attacksOn(opening, { whole: 100, sampled: 4 })].map(walk => confirmed(runAtRest(walk)).length))
+    Math.max(...[...attacksOn(opening, { whole: 100, sampled: 2 })].map(walk => confirmed(runAtRest(walk)).length))
 
   it('a majority never sells the seat twice, although the failover did', () => {
     expect(mostSales(openPage('shop/sold-twice', 'never-twice-again', { solved: true }))).toBe(1)
@@ -27,7 +27,7 @@ describe('whatever the learner breaks', () => {
     let items = 0
     for (const attack of attacksOn(openPage('shop/baskets', 'keep-both', { solved: true }), {
       whole: 100,
-      sampled: 4,
+      sampled: 2,
     })) {
       const settled = pressed(attack, 'space')
       const everything = choices(settled).find(({ key }) => key === 'h')

@@ -3,7 +3,7 @@ import { sweepSize } from '../../support/sample.ts'
 import { problemsOf } from './harness/protocol.ts'
 import { PROTOCOLS } from './protocols/all.ts'
 
-const runs = sweepSize({ whole: 300, sampled: 100 })
+const runs = sweepSize({ whole: 300, sampled: 40 })
 
 it.each(PROTOCOLS.map(protocol => [protocol.places[0], protocol.promise, protocol]))(
   '%s %s',

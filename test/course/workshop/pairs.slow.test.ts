@@ -10,6 +10,7 @@ import { planWorkshop } from '../../../src/course/workshop/plan.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../../tui/app/trial.ts'
 
@@ -58,7 +59,7 @@ describe('a plan', () => {
   )
 })
 
-test('the notes say when to hand over, and what to ask the room about each fallacy', async () => {
+test.runIf(sweepsAreWhole)('the notes say when to hand over, and what to ask the room about each fallacy', async () => {
   const notes = flat(await printed('teach', 'fallacies', '--only', 'notes', '--full'))
   expect(notes.match(/Hand over (Left|Right) takes over/g).length).toBeGreaterThanOrEqual(8)
   for (const question of fallacyQuestions) expect(notes.split('Discussion (4 min)')[1]).toContain(question)

@@ -5,6 +5,7 @@ import { checkLinearizable } from '../../../src/engine/check/linearizable.ts'
 import { objectModels } from '../../../src/engine/check/model.ts'
 import { type SessionGuarantee, sessionGuarantees } from '../../../src/engine/check/sessions.ts'
 import type { History, Operation } from '../../../src/engine/kernel/operation.ts'
+import { sweepSize } from '../../support/sample.ts'
 import { sequentialByDefinition } from './brute-force.ts'
 import { atomicHistory, op, randomHistory, uniqueHistory } from './histories.ts'
 import { checkCausal, checkSequential, checkSessionGuarantee } from './weaker-checks.ts'
@@ -235,7 +236,7 @@ describe('laws', () => {
         if (memory === 'holds' || convergent === 'holds') expect(plain).toBe('holds')
         if (plain === 'holds') for (const answer of sessions) expect(answer).toBe('holds')
       }),
-      { numRuns: 3000, seed: 43 },
+      { numRuns: sweepSize({ whole: 3000, sampled: 1000 }), seed: 43 },
     )
     expect([...seen].sort()).toEqual([
       'holds holds holds',

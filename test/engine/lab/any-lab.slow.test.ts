@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { sweepSize } from '../../support/sample.ts'
 import { editedLabs, loadLab, play, randomLabs } from './random-labs.ts'
 
 const outcomesOf = async (labs, numRuns) => {
@@ -24,8 +25,9 @@ const outcomesOf = async (labs, numRuns) => {
 }
 
 test('no combination of protocols, options, requests and faults causes an internal error', async () => {
-  const outcomes = await outcomesOf(randomLabs, 150)
-  expect(outcomes.filter(outcome => outcome === 'ran').length).toBeGreaterThan(100)
+  const runs = sweepSize({ whole: 150, sampled: 60 })
+  const outcomes = await outcomesOf(randomLabs, runs)
+  expect(outcomes.filter(outcome => outcome === 'ran').length).toBeGreaterThan((runs * 2) / 3)
   expect(outcomes).toContain('RunError')
 })
 

@@ -16,6 +16,7 @@ import { createTheme, type Theme } from '../../../src/tui/terminal/theme.ts'
 import { stringWidth } from '../../../src/tui/terminal/width.ts'
 import { Choices } from '../../support/choices.ts'
 import { readCourse } from '../../support/read-course.ts'
+import { sample, sweepSize } from '../../support/sample, sweepSize.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
 import { screenFrame } from './screen-text.ts'
 import { plainTheme, Trial } from './trial.ts'
@@ -164,10 +165,13 @@ const wordsIn = (rows: readonly string[]): readonly string[] => [
 ]
 
 describe.each(Object.keys(SCREENS))('%s', name => {
-  it.each(['100x14', '60x18', '79x30', '80x23', '80x24', '120x40', '200x50'])('fits into %s', text => {
-    const [columns = 80, rows = 24] = text.split('x').map(Number)
-    expect(misfits(show(name, { columns, rows }))).toEqual([])
-  })
+  it.each(['80x24', ...sample(['100x14', '60x18', '79x30', '80x23', '120x40', '200x50'], 2, name)])(
+    'fits into %s',
+    text => {
+      const [columns = 80, rows = 24] = text.split('x').map(Number)
+      expect(misfits(show(name, { columns, rows }))).toEqual([])
+    },
+  )
 
   if (!LISTS.includes(name))
     it('shows all of its text on a small screen, where tab switches between text and stage', () => {
@@ -218,7 +222,7 @@ describe.each(Object.keys(SCREENS))('%s', name => {
       'right',
       'backspace',
     ]
-    for (let round = 0; round < 12; round++) {
+    for (let round = 0; round < sweepSize({ whole: 12, sampled: 4 }); round++) {
       for (let press = 0; press < 6; press++) trial.press(choices.of(keys).replace(' ', 'space'))
       trial.send({ type: 'tick', elapsedMs: 60 })
       trial.send({ type: 'resize', size: { columns: 20 + choices.below(150), rows: 5 + choices.below(50) } })

@@ -11,6 +11,7 @@ import { easyChartOf } from '../../../../src/tui/screens/incident/incident-chart
 import { wrapText } from '../../../../src/tui/terminal/wrap-text.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { sampled } from '../../../support/course-sample.ts'
+import { sweepsAreWhole } from '../../../support/sample.ts'
 import { courseWithoutStories } from '../../../support/without-stories.ts'
 import { keyMessage, Trial } from '../../app/trial.ts'
 import { solution } from './solution.ts'
@@ -148,7 +149,7 @@ it.each([
   },
 )
 
-it('on a route, enter leads from the debrief to the next entry', () => {
+it.runIf(sweepsAreWhole)('on a route, enter leads from the debrief to the next entry', () => {
   const trial = new Trial(courseWithoutStories).choose('route eight-fallacies').press('down enter')
   trial.press(solution('6')).play()
   for (let presses = 0; presses < 5 && trial.screen.kind === 'incident'; presses++) trial.press('enter')

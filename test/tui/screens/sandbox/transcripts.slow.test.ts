@@ -9,6 +9,6 @@ import { transcribeSandbox } from './transcript.ts'
 
 it.each(readdirSync('test/tui/screens/sandbox/golden'))('the sandboxes of %s say what they did', async name => {
   const text = readFileSync(`test/tui/screens/sandbox/golden/${name}`, 'utf8')
-  const rewritten = rewriteTranscript(bundledCourse, text, commands => sample(commands, 5, name), transcribeSandbox)
+  const rewritten = rewriteTranscript(bundledCourse, text, commands => sample(commands, 3, name), transcribeSandbox)
   await expect(rewritten).toMatchFileSnapshot(`golden/${name}`)
 })

@@ -29,7 +29,7 @@ const LESSONS = lessonsAndChapters(bundledCourse.index).map(({ id }) => {
 const PLAYED = sampled.labs(LESSONS, ([id]) => id)
 
 /** The most expensive tests share out the lessons of the sample. */
-const isDrawnFor = (test, id) => sample(PLAYED, 3, test).some(([drawn]) => drawn === id)
+const isDrawnFor = (test, id) => sample(PLAYED, 2, test).some(([drawn]) => drawn === id)
 
 describe.each(PLAYED)('%s', (id, tasks, predictions, operated) => {
   beforeAll(shareRuns)
