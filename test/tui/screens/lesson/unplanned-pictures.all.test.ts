@@ -153,7 +153,7 @@ test('a run that repeats itself stops at the end of a round', () => {
 
 test('the way out that a reading page names leads out of its dead end', () => {
   const trial = trialAfter('failures/crash', 'k r w', 'nuts')
-  expect(trial.words).toContain('Start again')
+  expect(trial.words).toContain('Press !, and let her write first.')
   expect(trial.press('!').press('w').play().words).toContain('two replicas are a quorum')
 })
 
