@@ -95,7 +95,7 @@ export interface TaskKind<Task extends ResolvedTask> {
   /** Computes one slice for the likeliest next keys, in place of the page's own work. False when done. */
   workAhead?(state: PageState<Task>): boolean
 
-  /** Its rows come before those of the page, in `lesson-keys.ts`. */
+  /** Its rows come before those of the page, in `own-keys.ts`. */
   readonly keys?: TaskKeys<Task>
   /** Whether the run is out of reach, so that the page's keys for it are off. */
   hidesRun?(state: PageState<Task>): boolean
