@@ -111,7 +111,7 @@ it.each([
     'a queue that overflows either way',
     'fallacies/backoff exponential-backoff without(crash(api)@0) without(restart(api)@3000)',
   ],
-  ['a suspicion on which nobody acts', 'failures/omission number-the-sales crash(office)@200'],
+  ['a suspicion on which nobody acts', 'failures/omission count-at-both-ends crash(office)@200'],
   ['a lost call that is followed by one to another service', 'base/basically-available your-turn crash(ads)@300'],
   ['a result, by the fate of somebody whom it does not name', 'fallacies/latency an-old-price crash(shop)@0'],
   ['an answer that only comes sooner', 'fallacies/latency a-thousand-prices alice|shop.latencyMs=10'],
