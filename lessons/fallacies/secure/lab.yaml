@@ -38,7 +38,7 @@ words:
   unproven: somebody else
   seen: paid before
   bank: bank.example
-  you: bank-login.example
+  you: bank.cdn.example
 panels:
   path:
     kind: path
@@ -212,7 +212,7 @@ panels:
             - { text: $20 from Alice?, when: bank shows kind=add }
 called: { alice: Alice, you: the attacker, bank: the bank }
 story:
-  asks add: "{client} sends a payment"
+  asks add: "{client} starts a payment"
   asks write: The attacker lies in wait
   asks put: The attacker orders ${value} as Alice
   asks append: "The attacker sends a copy // The attacker sends {times} copies"
@@ -343,14 +343,15 @@ goals:
   - id: who-answers
     say: Pay the bank safely
     why:
-      text: The issuer shows that a certificate is real, and the name shows whose it is. You need both checks.
+      text: The issuer shows that a certificate is real. Its name must be the one that you meant to call, because DNS can lie.
       truth: always
     you: alice
     knobs: { travel: tls }
     start: w@0
     picture: call
     knows:
-      you called: bank.example
+      you looked up: bank.example
+      DNS sent you to: bank.cdn.example
       signed by: "{issuer} issuer"
       issued to: "{name}"
     choices:
@@ -361,29 +362,29 @@ goals:
     cases:
       - { say: the bank answers, knobs: { shows: real }, untilMs: 1500 }
       - { say: a forged certificate, do: x@0, untilMs: 1500 }
-      - { say: a look-alike name, knobs: { shows: own }, do: x@0, untilMs: 1500 }
+      - { say: the attacker's name, knobs: { shows: own }, do: x@0, untilMs: 1500 }
     passed:
       - { text: The bank pays $20, when: knob shows=real, truth: bank has kiosk=20 }
-      - { text: The attacker gets nothing, truth: alice.add fail and you shows reads="nothing yet" }
+      - { text: Nothing is stolen, truth: alice.add fail and you shows reads="nothing yet" }
     steps:
       - say: the bank is never refused
         when: not knob shows=real or alice.add ok
         harm: { text: Alice cannot pay, truth: alice.add fail }
         because:
-          text: That was the real bank with its real certificate, and you hung up on it.
+          text: That was the real bank. Its certificate was real and named bank.example, so it does not matter where DNS sent you.
           truth: knob shows=real and ever (alice shows step=hang-up)
       - say: no attacker reads it
         when: not you shows reads="kiosk=20"
         harm: { text: The attacker takes $900, truth: bank has kiosk=900 }
         because:
           - when: knob shows=own
-            text: The certificate was real, but for bank-login.example. The attacker had bought that name, so the issuer signed it.
+            text: The attacker runs the DNS and owns bank.cdn.example, so his certificate for it is real. In case 1, he only passed your call on.
           - text: The certificate named the bank, but the attacker had signed it himself.
             truth: knob shows=forged
     tips:
-      - What could an attacker write himself? What could he get an issuer to sign?
-      - He can forge the bank's name, or get a real certificate for a name of his own.
-      - Verify it, and read it. Send only if the issuer is trusted and the name is bank.example.
+      - Which of the things that you know could come from the attacker?
+      - He can forge a certificate, or get a real one for a name of his own. And he runs the cafe's DNS.
+      - Make both checks. Send only if the issuer is trusted and the name is bank.example.
     solution: choose(check-issuer) choose(check-name) choose(send) choose(hang-up) choose(hang-up)
     wrong:
       - do: choose(check-name) choose(send)
@@ -391,6 +392,9 @@ goals:
         truth: knob shows=forged and bank has kiosk=900
       - do: choose(check-issuer) choose(send) choose(hang-up)
         because: An attacker can get a real certificate for his own name.
+        truth: knob shows=own and bank has kiosk=900
+      - do: choose(check-issuer) choose(check-name) choose(send) choose(hang-up) choose(send)
+        because: A name that DNS gave you may be the attacker's.
         truth: knob shows=own and bank has kiosk=900
   - id: paid-twice
     anyRun: true
