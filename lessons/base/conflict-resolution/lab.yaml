@@ -394,7 +394,7 @@ goals:
               when: 'rome has cart=["TV","mug"]',
               text: "Yours says Oslo 1, so it lacks the later write in which Alice added the pan.",
             }
-          - text: Alice had saved twice, so her cart counts more writes. But it says Rome 0, so she had never seen Bob's mug. If Oslo used your rule too, the mug would be gone for good.
+          - text: Her cart counts more writes, but it says Rome 0, so she never saw Bob's mug.
       - say: you keep no removed item
         when: >-
           (not alice.read ok =["TV","mug"] or rome has cart=["TV","pan"])

@@ -343,7 +343,7 @@ goals:
   - id: who-answers
     say: Pay the bank safely
     why:
-      text: The issuer shows that a certificate is real. Its name must be the one that you meant to call, because DNS can lie.
+      text: The signature shows that a certificate is real. Its name must be the one that you meant to call, because DNS can lie.
       truth: always
     you: alice
     knobs: { travel: tls }
@@ -351,12 +351,12 @@ goals:
     picture: call
     knows:
       you looked up: bank.example
-      DNS sent you to: bank.cdn.example
+      DNS gave the alias: bank.cdn.example
       signed by: "{issuer} issuer"
       issued to: "{name}"
     choices:
       send: send the payment
-      check-issuer: check who signed the certificate
+      check-issuer: verify the certificate's signature
       check-name: read the certificate
       hang-up: hang up
     cases:
@@ -371,14 +371,14 @@ goals:
         when: not knob shows=real or alice.add ok
         harm: { text: Alice cannot pay, truth: alice.add fail }
         because:
-          text: That was the real bank. Its certificate was real and named bank.example, so it does not matter where DNS sent you.
+          text: That was the real bank. Its certificate was real and named bank.example, so the alias does not matter.
           truth: knob shows=real and ever (alice shows step=hang-up)
       - say: no attacker reads it
         when: not you shows reads="kiosk=20"
         harm: { text: The attacker takes $900, truth: bank has kiosk=900 }
         because:
           - when: knob shows=own
-            text: The attacker runs the DNS and owns bank.cdn.example, so his certificate for it is real. In case 1, he only passed your call on.
+            text: The attacker owns bank.cdn.example, so his certificate for it is real. Only his DNS said that this was the bank.
           - text: The certificate named the bank, but the attacker had signed it himself.
             truth: knob shows=forged
     tips:
