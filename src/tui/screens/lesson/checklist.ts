@@ -19,7 +19,7 @@ export const inSeconds = (text: string): string =>
   text.replace(/\b(\d{4,}) ms\b/g, (_, ms) => formatTrimmedSeconds(Number(ms)))
 
 type Step = Pick<GoalPart, 'description' | 'denies' | 'total'> &
-  Partial<Pick<GoalPart, 'progressTemplate'>> & { readonly progressText?: string | null }
+  Partial<Pick<GoalPart, 'progressTemplate'>> & { readonly progressText?: string | null; readonly holds?: boolean }
 
 const isAmountAboveZero = (text: string): boolean => /^(?!0$)[\d.,]+( ?%| m?s)?$/.test(text)
 
@@ -43,7 +43,7 @@ export const roomyOrTight = (form: (isTight: boolean) => Words): Words => oneOf(
 export const stepWords =
   (mark: Line, step: Step, isTight: boolean): Words =>
   ({ columns: width, theme }) => {
-    const { description, progressTemplate = null, progressText } = step
+    const { description, progressTemplate = null, progressText, holds } = step
     const columns = wrapWidthOf(width, theme)
     const rows = wrapAfterPrefix([...line('  '), ...mark], textLine(description), columns)
     if (progressTemplate === null) return rows
@@ -53,7 +53,8 @@ export const stepWords =
     const room = columns - lineWidth(last)
     if (2 + needed <= room)
       return text ? rows.with(-1, [...last, ...line(progressSuffix(step, text, room), 'dim')]) : rows
-    if (text) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
+    // On a tight page, the number of a step that holds is not worth a row of its own.
+    if (text && !(isTight && holds)) return [...rows, ...wrapAfterPrefix(line('    '), line(text, 'dim'), columns)]
     return isTight ? rows : [...rows, blankLine]
   }
 

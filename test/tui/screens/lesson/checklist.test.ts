@@ -14,3 +14,12 @@ it.each([
   const rows = fitWords(words, { columns: 30, rows: 9 }, PLAIN_THEME)
   expect(rows.map(row => plainText(row).trim())).toEqual([expected])
 })
+
+it.each([
+  [30, 'failed requests: 0'],
+  [18, 'failed requests'],
+])('on a tight page of %i columns, a step that holds reads "%s"', (columns, expected) => {
+  const step = { description: 'failed requests', progressTemplate: '{fail}', progressText: '0', holds: true }
+  const rows = fitWords(stepWords([], step, true), { columns, rows: 9 }, PLAIN_THEME)
+  expect(rows.map(row => plainText(row).trim())).toEqual([expected])
+})

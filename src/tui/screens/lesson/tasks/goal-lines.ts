@@ -34,7 +34,7 @@ export const goalWords = (goal: Goal, isReached: boolean, state: PageState, isTi
       : line(`${parts.some(({ holds }) => holds) ? theme.glyph.half : theme.glyph.open} `)
   const checklist = goal.parts.map((part, index) => {
     const { holds = false, progressText = null } = parts[index] ?? {}
-    const step = { ...part, progressText: holds && isTight ? null : progressText }
+    const step = { ...part, progressText, holds }
     return stepWords(conditionMark(holds || (fails[index] ? false : undefined), theme), step, isTight)
   })
   const heading = headline(mark, goal.description)
