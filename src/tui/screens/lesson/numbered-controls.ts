@@ -1,7 +1,7 @@
-import { type Line, line, lineWidth, plainText, truncateLine } from '../../terminal/line.ts'
+import { fitToWidth, type Line, line, lineWidth, plainText } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
 import { indentLines } from '../../terminal/wrap-text.ts'
-import { fitWords, stacked, wrapped } from '../../widgets/prose/forms.ts'
+import { fitWords, wrapped } from '../../widgets/prose/forms.ts'
 import { packRows } from '../../widgets/prose/line-blocks.ts'
 import type { KeyHint } from '../../widgets/screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
@@ -24,13 +24,14 @@ export const drawNumberedControls = (
   const fitsEverywhere = (note: string | undefined): boolean =>
     controls.every(one => one.note !== note || lineWidth(one.noted) <= width)
   const rows = controls.map(({ note, row, noted }) => (theme.screenReader || fitsEverywhere(note) ? noted : row))
+  const blocks = rows.map(row => fitWords(wrapped(row.slice(1), row.slice(0, 1)), { columns: width, rows: 0 }, theme))
   if (isPacked) {
-    const fitted = rows.map(row => (theme.screenReader ? row : truncateLine(row, width, theme)))
-    return indentLines(packRows(fitted, width), INDENT_COLUMNS)
+    // A choice that wraps fills its rows, so that no other comes to stand beside it.
+    const items = blocks.flatMap(block => (block.length > 1 ? block.map(row => fitToWidth(row, width, theme)) : block))
+    return indentLines(packRows(items, width), INDENT_COLUMNS)
   }
   const heading = fitWords(kindOf(state).headingOfControls?.(state, theme), { columns, rows: 1 }, theme)
-  const list = stacked(...rows.map(row => wrapped(row.slice(1), [...line(' '.repeat(INDENT_COLUMNS)), row[0]!])))
-  return [...heading, ...fitWords(list, { columns, rows: Number.POSITIVE_INFINITY }, theme)]
+  return [...heading, ...indentLines(blocks.flat(), INDENT_COLUMNS)]
 }
 
 export const numberedControlsAcross = (state: LessonState, theme: Theme): readonly KeyHint[] =>
