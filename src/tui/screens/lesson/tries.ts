@@ -162,6 +162,18 @@ const layOutColumns = ({ switches, headings, tries }: TriesTable, columns: numbe
   return { detail, first, widths }
 }
 
+/** A heading that is wider than its column begins further left. Null if that leaves no room for the title. */
+const wholeHeadOf = (title: Line, headings: readonly Line[], { first, widths }: ColumnLayout): Line | null => {
+  const head = [...title]
+  for (const [index, heading] of headings.entries()) {
+    const latestStart = first + sum(widths) - sum(headings.slice(index).map(one => GAP + lineWidth(one)))
+    const padding = Math.min(first + sum(widths.slice(0, index)), latestStart) - lineWidth(head)
+    if (padding < 0) return null
+    head.push(...line(' '.repeat(GAP + padding)), ...heading)
+  }
+  return head
+}
+
 const titleOfTries = (shown: number, all: number): string => {
   if (shown === all) return 'your tries'
   return shown === 1 ? 'last try' : `last ${shown} tries`
@@ -236,11 +248,10 @@ export const drawTries = (whole: TriesTable, { columns, rows }: Size, theme: The
   const shown = drawn.filter((_, index) => sum(drawn.slice(index).map(({ lines }) => lines.length)) < rows)
   const body = shown.toSorted((a, b) => a.order - b.order).flatMap(({ lines }) => lines)
   const title = table.title ?? titleOfTries(shown.length, tries.length)
-  const head = row(
-    line(title, 'dim'),
-    headings.map((heading, index) =>
-      theme.screenReader ? line(heading, 'dim') : truncateLine(line(heading, 'dim'), widths[index]! - GAP, theme),
-    ),
-  )
+  const labels = headings.map(heading => line(heading, 'dim'))
+  const cutLabels = theme.screenReader ? labels : labels.map((one, at) => truncateLine(one, widths[at]! - GAP, theme))
+  const head =
+    (!theme.screenReader && wholeHeadOf(line(title, 'dim'), labels, { detail, widths, first })) ||
+    row(line(title, 'dim'), cutLabels)
   return [head, ...body].map(spans => (theme.screenReader ? spans : truncateLine(spans, columns, theme)))
 }

@@ -63,7 +63,10 @@ export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words 
       hasNotes || step.kind !== 'repeated' ? notedRow(step) : rowOfStep(step, null, theme)
     const listOf = (title: string, shown: readonly ToldStep[]): Words => {
       const needsLegend = !hasNotes && shown.some(({ kind }) => kind === 'repeated')
-      const legend = needsLegend ? `${theme.glyph.again} as you chose before` : ''
+      const legends = needsLegend
+        ? ['as you chose before', 'as before'].map(text => `${theme.glyph.again} ${text}`)
+        : []
+      const legend = legends.find(text => stringWidth(`${title}  ${text}`) <= columns) ?? ''
       return stacked(
         [drawPanelHeading(title, legend, columns, theme)],
         ...shown.map(rowOf).map(row => wrapped(row.slice(1), [...line('  '), row[0]!])),
