@@ -29,40 +29,43 @@ import { waitsPanel } from './shapes/waits.ts'
 import { drawPanelStack, panelStackHeightRange, rowsToUnfoldStack } from './stack.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
-const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape, { readonly kind: Kind }>) => Panel } =
-  {
-    gauges: gaugesPanel,
-    grid: gridPanel,
-    boxes: boxesPanel,
-    chips: chipsPanel,
-    sites: sitesPanel,
-    star: starPanel,
-    path: pathPanel,
-    pool: poolPanel,
-    app: appPanel,
-    servers: serversPanel,
-    shards: shardsPanel,
-    layers: layersPanel,
-    marks: marksPanel,
-    load: loadPanel,
-    waits: waitsPanel,
-    replicas: replicasPanel,
-    exchange: exchangePanel,
-    ruler: rulerPanel,
-    band: bandPanel,
-    spans: timeSpansPanel,
-    text: textPanel,
-    states: stateDiagramPanel,
-    branches: branchesPanel,
-    tree: treePanel,
-  }
+const SHAPE_RENDERERS: {
+  readonly [Kind in Shape['kind']]: (shape: Extract<Shape, { readonly kind: Kind }>, isLow: boolean) => Panel
+} = {
+  gauges: gaugesPanel,
+  grid: gridPanel,
+  boxes: boxesPanel,
+  chips: chipsPanel,
+  sites: sitesPanel,
+  star: starPanel,
+  path: pathPanel,
+  pool: poolPanel,
+  app: appPanel,
+  servers: serversPanel,
+  shards: shardsPanel,
+  layers: layersPanel,
+  marks: marksPanel,
+  load: loadPanel,
+  waits: waitsPanel,
+  replicas: replicasPanel,
+  exchange: exchangePanel,
+  ruler: rulerPanel,
+  band: bandPanel,
+  spans: timeSpansPanel,
+  text: textPanel,
+  states: stateDiagramPanel,
+  branches: branchesPanel,
+  tree: treePanel,
+}
 
-const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (shape: Shape) => Panel)(shape)
+const shapePanel = (shape: Shape, isLow: boolean): Panel =>
+  (SHAPE_RENDERERS[shape.kind] as (shape: Shape, isLow: boolean) => Panel)(shape, isLow)
 
-export const panelFromPicture = (picture: PanelPicture): Panel => {
+/** On a low screen, a shape may shrink further than it otherwise would. */
+export const panelFromPicture = (picture: PanelPicture, isLow = false): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
   const mark = picture.isYours ? [...line(YOU.text, YOU.tint), ...line(' ')] : []
-  const shapes = picture.shapes.map(shapePanel)
+  const shapes = picture.shapes.map(shape => shapePanel(shape, isLow))
   return {
     rowsToUnfold: rowsToUnfoldStack(shapes),
     heightRange: width => {

@@ -6,6 +6,7 @@ import { chartPicturesOf } from '../../engine/pictures/charts.ts'
 import type { PanelPageContext } from '../../engine/pictures/data-source.ts'
 import type { Tint } from '../../engine/pictures/label.ts'
 import type { PanelPicture } from '../../engine/pictures/picture.ts'
+import { withSharedAxis } from '../../engine/pictures/shared-axis.ts'
 import { isPlaying } from '../../engine/player/playback-state.ts'
 import type { DrawableRun } from '../../engine/player/stage-run.ts'
 import type { Layout } from '../widgets/screen/layout.ts'
@@ -40,6 +41,8 @@ export interface StageContext {
   readonly selectionState?: MapSelectionState
   readonly lastTry?: PanelPageContext['lastTry']
   readonly viewpoint?: PanelPageContext['viewpoint']
+  /** A run that is drawn beside this one, and on the same time axis. */
+  readonly runBeside?: DrawableRun | undefined
 }
 
 export interface PanelWithSection extends Panel {
@@ -97,7 +100,7 @@ const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
 
 /** Only the top chart is required, and without its bars, so that charts do not push the map off the stage. */
 const chartsPanel = (pictures: readonly PanelPicture[]): Panel => {
-  const charts = pictures.map(panelFromPicture)
+  const charts = pictures.map(picture => panelFromPicture(picture))
   const top = pictures[0]?.shapes[0]
   return {
     heightRange: width => ({
@@ -120,9 +123,13 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     ]
   },
   panel: context =>
-    namesInShowList(context.showList, 'panel')
-      .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
-      .map(picture => silentWhilePlaying(context, panelFromPicture(picture))),
+    namesInShowList(context.showList, 'panel').flatMap(name => {
+      const [picture, beside] = [context.run, context.runBeside].map(run =>
+        run?.session.picture(name, pageContextOf(context)),
+      )
+      if (picture === undefined) return []
+      return silentWhilePlaying(context, panelFromPicture(withSharedAxis(picture, beside), context.layout.isLow))
+    }),
   lanes: ({ run, showList, viewpoint }) => {
     const view = showList.includes('past') ? spaceTimeViewWithPast(run) : spaceTimeViewOfRun(run)
     return [spaceTimePanel({ ...view, you: viewpoint?.machine.node })]

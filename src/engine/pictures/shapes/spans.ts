@@ -94,6 +94,8 @@ export interface SpansShape {
   readonly fitsContent?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
+  /** The row labels of a chart with the same axis. They get room too, so that both plots are equally wide. */
+  readonly labelsBeside?: readonly string[] | undefined
   /** How many earlier bars or marks are left out of `rows`. */
   readonly omittedCount?: number | undefined
 }

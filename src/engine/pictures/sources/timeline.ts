@@ -153,7 +153,6 @@ const spanRow = (
   run: RunView,
   pageContext: PanelPageContext,
   startUs: number,
-  maxUs: number,
 ): SpanRow => ({
   label: headingOf(row, run, pageContext),
   isOptional: row.isOptional,
@@ -161,10 +160,8 @@ const spanRow = (
     const endUs = entries[index + 1]?.atUs
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US
     if (label === undefined || isHidden) return []
-    const toUs = endUs ?? Math.min(run.nowUs, maxUs)
-    const text = row.formatLength
-      ? `${label.text} for ${row.formatLength((endUs ?? run.nowUs) - atUs)}`.trim()
-      : label.text
+    const toUs = endUs ?? run.nowUs
+    const text = row.formatLength ? `${label.text} for ${row.formatLength(toUs - atUs)}`.trim() : label.text
     // Thin bars run into each other, so a freeze would seem to last for the whole row.
     const isThin = row.isThin && !('isTrouble' in label)
     return [{ text, tint: label.tint, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin }]
@@ -267,7 +264,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Timeli
               .map(row =>
                 hasFog && !row.isInSight(run, pageContext)
                   ? rowInFog(row, run, pageContext)
-                  : spanRow(row, allSeries, run, pageContext, startUs, axis.toUs),
+                  : spanRow(row, allSeries, run, pageContext, startUs),
               ),
             verticalLines: verticalLines
               .filter(

@@ -20,7 +20,10 @@ import { describeAround, type MachineParts, stackAround, withRowsAboveChoices } 
 import { drawTries, type TriesTable } from './tries.ts'
 
 export interface PagePicture
-  extends Pick<StageContext, 'showList' | 'story' | 'highlightedNames' | 'lastTry' | 'selectionState' | 'viewpoint'> {
+  extends Pick<
+    StageContext,
+    'showList' | 'story' | 'highlightedNames' | 'lastTry' | 'selectionState' | 'viewpoint' | 'runBeside'
+  > {
   readonly run: StageRun
 }
 
@@ -62,13 +65,14 @@ const MAX_TRIES_ROWS = 7
 const ROOMY_STORY_ROWS = 7
 
 const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick<StageContext, 'story'> => {
-  const { run, showList, story, highlightedNames, lastTry, selectionState, viewpoint } = picture
+  const { run, showList, story, highlightedNames, lastTry, selectionState, viewpoint, runBeside } = picture
   const shownStory = { ...storyForShowList(showList, story, run.session, theme), nowUs: null }
   return {
     showList,
     story: shownStory,
     highlightedNames,
     viewpoint,
+    runBeside,
     ...(lastTry && { lastTry }),
     ...(selectionState && { selectionState }),
   }
@@ -95,7 +99,8 @@ export const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): rea
 
 const controlsOf = (stage: PageStage, layout: Layout, isPacked: boolean, theme: Theme): readonly Line[] => {
   const controls = stage.drawControls(layout.sideColumns || layout.stageColumns, isPacked, theme)
-  return stage.machine ? withRowsAboveChoices(stage.machine, controls, layout, theme) : controls
+  if (!stage.machine) return controls
+  return withRowsAboveChoices(stage.machine, currentPicturesOf(stage, layout).isResultAside, controls, layout, theme)
 }
 
 const rangeOf = (panels: readonly Panel[], width: number): Required<HeightRange> => {
@@ -134,11 +139,11 @@ const currentPicturesOf = memoizeLast(
   (stage: PageStage, layout: Layout) => {
     const columns = pictureColumnsOf(layout)
     const pictures = picturesOf(stage, stage.run, layout)
-    const { panels, isWhole } = stage.machine
-      ? stackAround(stage.machine, pictures, layout, controlsOf(stage, layout, false, PLAIN_THEME).length)
-      : { panels: pictures, isWhole: true }
+    const { panels, isWhole, isResultAside } = stage.machine
+      ? stackAround(stage.machine, pictures, layout, stage.drawControls(columns, false, PLAIN_THEME).length)
+      : { panels: pictures, isWhole: true, isResultAside: false }
     const isStoryOnly = pictures.every(({ section }) => section === 'story') && (pictures.length > 0 || !stage.machine)
-    return { panels, range: rangeOf(panels, columns), isStoryOnly, isWhole }
+    return { panels, range: rangeOf(panels, columns), isStoryOnly, isWhole, isResultAside }
   },
   (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
 )

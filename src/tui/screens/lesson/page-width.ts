@@ -7,7 +7,7 @@ import type { ScreenContext } from '../../widgets/screen/context.ts'
 import { fitProseColumns, type Layout } from '../../widgets/screen/layout.ts'
 import { type LessonState, lessonStateOf } from './lesson-state.ts'
 import { fitPage } from './page-lines.ts'
-import { answerOfPage, puzzleOfPage } from './tasks/kinds.ts'
+import { answerOfPage, puzzleOfPage, routineOfPage } from './tasks/kinds.ts'
 
 /** A row for each switch, and one for all moves. */
 const estimateControlRows = (state: LessonState): number => {
@@ -21,7 +21,8 @@ const estimateControlRows = (state: LessonState): number => {
 const countMissingRows = (state: LessonState, layout: Layout, theme: Theme): number => {
   const room = { ...layout, rows: layout.rows - (layout.sideColumns > 0 ? 0 : estimateControlRows(state)) }
   const { lines, lostGaps } = fitPage(state, room, theme)
-  return lines.length - room.rows + Number(lostGaps > 1)
+  // A machine's picture needs the third column more than its words need their gaps.
+  return lines.length - room.rows + Number(lostGaps > 1 && routineOfPage(state) === null)
 }
 
 const dependenciesOf = ({ lesson, page }: LessonState, { size }: ScreenContext): readonly unknown[] => [

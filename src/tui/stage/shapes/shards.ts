@@ -12,9 +12,9 @@ import { barText } from './gauge-bar.ts'
 const LEFT = 'server A '.length
 /** The axis, two strips with the marks of what moved between them, and the headings of the bars. */
 const FIXED_ROWS = 5
-const RADIUS = { x: 13, y: 6 }
-/** As a share of the radius. */
-const BAND_HALF_WIDTH = 0.095
+/** In rows. */
+const RADIUS = { min: 3, max: 6 }
+const BAND_HALF_WIDTH = 0.57
 /** As a share of the circle. */
 const ARROW_GAP = 1 / 16
 const TONES: readonly Tone[] = ['cyan', 'magenta', 'ok', 'highlight', 'blue']
@@ -22,8 +22,17 @@ const TONES: readonly Tone[] = ['cyan', 'magenta', 'ok', 'highlight', 'blue']
 type Mark = ShardsShape['marks'][number]
 
 const toneOf = (server: number): Tone => TONES[server % TONES.length] ?? 'plain'
-const percent = (part: number, whole: number): string => `${Math.round((100 * part) / Math.max(1, whole))} %`
-const allKeysOf = ({ servers }: ShardsShape): number => sum(servers.map(({ keys = 0 }) => keys))
+
+/** In whole percent that add up to 100, by the largest remainder method. */
+const sharesOf = ({ servers }: ShardsShape, what: 'keys' | 'requests'): readonly number[] => {
+  const whole = sum(servers.map(server => server[what] ?? 0))
+  if (whole === 0) return servers.map(() => 0)
+  const exact = servers.map(server => (100 * (server[what] ?? 0)) / whole)
+  const roundedUp = [...exact.keys()]
+    .sort((a, b) => (exact[b]! % 1) - (exact[a]! % 1))
+    .slice(0, 100 - sum(exact.map(Math.floor)))
+  return exact.map((share, server) => Math.floor(share) + Number(roundedUp.includes(server)))
+}
 
 /** Keys in the same place share a mark. One that merely falls into a taken column gets the nearest free one. */
 const marksByColumn = (marks: readonly Mark[], columns: number, theme: Theme): ReadonlyMap<number, Mark> => {
@@ -162,45 +171,46 @@ const drawKeySpace = (canvas: Canvas, shape: ShardsShape, room: number, theme: T
 
 const drawShares = (canvas: Canvas, shape: ShardsShape, room: number, theme: Theme): void => {
   const { servers } = shape
-  const allKeys = allKeysOf(shape)
-  const allRequests = sum(servers.map(({ requests }) => requests))
+  const [keyShares, requestShares] = [sharesOf(shape, 'keys'), sharesOf(shape, 'requests')]
+  const hasRequests = servers.some(({ requests }) => requests > 0)
   const right = LEFT + Math.floor(room / 2)
   const barWidth = Math.max(1, Math.floor(room / 2) - '100 %  '.length)
-  const drawShare = (x: number, server: number, part: number, whole: number): void => {
-    canvas.text(x, FIXED_ROWS + server, percent(part, whole).padStart(5))
-    canvas.text(x + 6, FIXED_ROWS + server, barText(part / Math.max(1, whole), barWidth, theme), toneOf(server))
+  const drawShare = (x: number, server: number, percent: number): void => {
+    canvas.text(x, FIXED_ROWS + server, `${percent} %`.padStart(5))
+    canvas.text(x + 6, FIXED_ROWS + server, barText(percent / 100, barWidth, theme), toneOf(server))
   }
   canvas.text(LEFT, FIXED_ROWS - 1, 'share of keys', 'dim')
-  if (allRequests > 0) canvas.text(right, FIXED_ROWS - 1, 'share of requests', 'dim')
-  for (const [index, { name, keys, isNew, requests, note }] of servers.entries()) {
+  if (hasRequests) canvas.text(right, FIXED_ROWS - 1, 'share of requests', 'dim')
+  for (const [index, { name, keys, isNew, note }] of servers.entries()) {
     if (keys === undefined) continue
     const y = FIXED_ROWS + index
     canvas.text(0, y, name.length === 1 ? `server ${name}` : shortenName(name, LEFT - 1, theme), toneOf(index))
-    drawShare(LEFT, index, keys, allKeys)
+    drawShare(LEFT, index, keyShares[index]!)
     if (note !== undefined) canvas.text(right, y, sanitizeLine(note.text), note.tint)
-    else if (allRequests > 0) drawShare(right, index, requests, allRequests)
-    else if (isNew) canvas.text(LEFT + 7 + Math.ceil((barWidth * keys) / Math.max(1, allKeys)), y, 'new', toneOf(index))
+    else if (hasRequests) drawShare(right, index, requestShares[index]!)
+    else if (isNew) canvas.text(LEFT + 7 + Math.ceil((barWidth * keyShares[index]!) / 100), y, 'new', toneOf(index))
   }
 }
-
-/** Places run clockwise from the top. */
-const cellOnCircle = (place: number, inset = 0): { x: number; y: number } => ({
-  x: Math.round(RADIUS.x + 0.5 + (RADIUS.x - 2 * inset) * Math.sin(2 * Math.PI * place)),
-  y: Math.round(RADIUS.y - (RADIUS.y - inset) * Math.cos(2 * Math.PI * place)),
-})
 
 /** Arrows lead from each marked key to the next point. The servers' shares stand beside the circle. */
 const drawCircle = (canvas: Canvas, shape: ShardsShape, theme: Theme): void => {
   const { circle: points = [], marks, now, servers } = shape
   const { glyph } = theme
+  const rows = Math.min(RADIUS.max, Math.max(RADIUS.min, (canvas.height - 1) >> 1))
+  const radius = { x: 2 * rows + 1, y: rows }
+  // Places run clockwise from the top.
+  const cellOnCircle = (place: number, inset = 0): { x: number; y: number } => ({
+    x: Math.round(radius.x + 0.5 + (radius.x - 2 * inset) * Math.sin(2 * Math.PI * place)),
+    y: Math.round(radius.y - (radius.y - inset) * Math.cos(2 * Math.PI * place)),
+  })
   const put = (place: number, text: string, owner = now.ownerAt(place)): void => {
     const { x, y } = cellOnCircle(place)
     canvas.text(x, y, text, [toneOf(owner), 'filled'])
   }
-  for (let y = 0; y <= 2 * RADIUS.y; y++)
-    for (let x = 0; x <= 2 * RADIUS.x + 1; x++) {
-      const [right, up] = [(x - 0.5 - RADIUS.x) / RADIUS.x, (RADIUS.y - y) / RADIUS.y]
-      if (Math.abs(Math.hypot(right, up) - 1) > BAND_HALF_WIDTH) continue
+  for (let y = 0; y <= 2 * radius.y; y++)
+    for (let x = 0; x <= 2 * radius.x + 1; x++) {
+      const [right, up] = [(x - 0.5 - radius.x) / radius.x, (radius.y - y) / radius.y]
+      if (Math.abs(Math.hypot(right, up) - 1) * radius.y > BAND_HALF_WIDTH) continue
       const place = (1 + Math.atan2(right, up) / (2 * Math.PI)) % 1
       canvas.text(x, y, theme.colour ? ' ' : glyph.dot, [toneOf(now.ownerAt(place)), 'filled'])
     }
@@ -215,29 +225,29 @@ const drawCircle = (canvas: Canvas, shape: ShardsShape, theme: Theme): void => {
   for (const { place, server } of points) put(place, servers[server]?.name.slice(-1) ?? '?', server)
   for (const { place, label } of marks) {
     put(place, glyph.event)
-    const { x, y } = cellOnCircle(place, 1.5)
+    const { x, y } = cellOnCircle(place, Math.max(1, radius.y / 4))
     const text = sanitizeLine(label.text)
-    canvas.text(x <= RADIUS.x ? x : x + 1 - stringWidth(text), y, text, label.tint)
+    canvas.text(x <= radius.x ? x : x + 1 - stringWidth(text), y, text, label.tint)
   }
-  const [right, top] = [2 * RADIUS.x + 5, Math.max(0, RADIUS.y - Math.ceil(servers.length / 2))]
+  const [right, top] = [2 * radius.x + 5, Math.max(0, radius.y - Math.ceil(servers.length / 2))]
   canvas.text(right, top, 'share of keys', 'dim')
   for (const [index, { name, keys, isNew, note }] of servers.entries()) {
     if (keys === undefined) continue
     const remark = note === undefined ? (isNew ? 'new' : '') : sanitizeLine(note.text)
-    const share = percent(keys, allKeysOf(shape)).padStart(5)
+    const share = `${sharesOf(shape, 'keys')[index]} %`.padStart(5)
     canvas.text(right, top + 1 + index, `${name} ${share} ${remark}`, toneOf(index))
   }
 }
 
 const sentencesOf = (shape: ShardsShape): readonly string[] => {
   const { servers, marks, before, now, lookup } = shape
-  const allRequests = sum(servers.map(({ requests }) => requests))
+  const hasRequests = servers.some(({ requests }) => requests > 0)
   const nameAt = (strip: Strip, place: number): string => servers[strip.ownerAt(place)]?.name ?? 'another server'
   return [
-    ...servers.flatMap(({ name, keys, requests, note }) => {
+    ...servers.flatMap(({ name, keys, note }, index) => {
       if (keys === undefined) return []
-      const load = allRequests > 0 ? ` and gets ${percent(requests, allRequests)} of the requests` : ''
-      return `${name} has ${percent(keys, allKeysOf(shape))} of the keys${load}${note ? `: ${note.text}` : ''}.`
+      const load = hasRequests ? ` and gets ${sharesOf(shape, 'requests')[index]} % of the requests` : ''
+      return `${name} has ${sharesOf(shape, 'keys')[index]} % of the keys${load}${note ? `: ${note.text}` : ''}.`
     }),
     ...(lookup.length > 0 ? [`A request: ${lookup.join(', ')}.`] : []),
     ...marks.map(({ key, place, label }) => {
@@ -247,11 +257,13 @@ const sentencesOf = (shape: ShardsShape): readonly string[] => {
   ]
 }
 
-export const shardsPanel = (shape: ShardsShape): Panel => {
+export const shardsPanel = (shape: ShardsShape, isLow = false): Panel => {
   const { circle, servers } = shape
-  const rows = circle ? Math.max(2 * RADIUS.y, servers.length) + 1 : FIXED_ROWS + servers.length
+  const rowsFor = (radius: number): number =>
+    circle ? Math.max(2 * radius, servers.length) + 1 : FIXED_ROWS + servers.length
+  const rows = rowsFor(RADIUS.max)
   return {
-    heightRange: () => ({ min: rows, max: rows }),
+    heightRange: () => ({ min: isLow ? rowsFor(RADIUS.min) : rows, max: rows }),
     draw: (width, height, theme) => {
       const canvas = new Canvas(width, Math.min(height, rows), theme)
       const room = Math.max(1, width - LEFT)

@@ -232,10 +232,10 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   // A count on a time axis would cover its ticks.
   const foldsRows = axis.kind === 'time' && room > 1
   const rows = (foldsRows ? withRowsFolded : keptRows)(shape.rows, room)
-  const { omittedCount = 0 } = shape
+  const { omittedCount = 0, labelsBeside = [] } = shape
   const countBeforeAxis = axis.kind === 'time' ? omittedCount + countBarsBefore(rows, axis) : 0
   const axisLabel = countBeforeAxis > 0 ? `${countBeforeAxis} earlier` : ''
-  const labelTexts = [axisLabel, ...rows.map(({ label }) => sanitizeLine(label.text))]
+  const labelTexts = [axisLabel, ...rows.map(({ label }) => label.text), ...labelsBeside].map(sanitizeLine)
   const labelWidth = Math.min(Math.floor(width / 2), maxTextWidth(labelTexts))
   const plotWidth = Math.max(2, Math.min(MAX_PLOT_COLUMNS, width - labelWidth - 1))
   const arranged = arrangeSubrows({ ...shape, rows }, plotWidth, room)

@@ -3,7 +3,9 @@ import { inheritsRun } from '../../../../src/course/content/play/opened-page.ts'
 import { parseRunCode } from '../../../../src/engine/lab/run/run-code.ts'
 import { runLab } from '../../../../src/engine/lab/run/run-lab.ts'
 import { withWorkshopRole } from '../../../../src/tui/app/model.ts'
+import { drawNumberedControls } from '../../../../src/tui/screens/lesson/numbered-controls.ts'
 import { workAhead } from '../../../../src/tui/screens/lesson/work-ahead.ts'
+import { plainText } from '../../../../src/tui/terminal/line.ts'
 import { createTheme } from '../../../../src/tui/terminal/theme.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
@@ -91,6 +93,20 @@ describe('a machine that the learner operates', () => {
     )
   })
 
+  it('wraps a long choice where the choices are packed, too', () => {
+    const lab = WORKER_LAB.replace(
+      'send it with a key',
+      'send it to the mail server together with the key of the message',
+    )
+    const { lesson, model } = openWorker('one-email', undefined, lab)
+    expect(drawNumberedControls(lesson, 48, true, model.theme).map(row => plainText(row).trimEnd())).toEqual([
+      '  1 send the email',
+      '  2 send it to the mail server together with the',
+      '    key of the message',
+      '  3 ack the message',
+    ])
+  })
+
   it('folds repeated waits into one step', () => {
     const lab = WORKER_LAB.replace('ack: ack the message }', 'ack: ack the message, wait 100: wait }')
     expect(screenOf(played(openWorker('one-email', undefined, lab), '4'))).toMatch(/↻ wait \(\d+ times\), as before/)
@@ -141,6 +157,14 @@ describe('a machine that the learner operates', () => {
     expect(screenOf(trial)).not.toContain('↑↓')
     expect(screenOf(trial.press('t'))).toContain('Tip: What can a crash come between?')
     expect(screenOf(played(openWorded({ columns: 119, rows: 36 }), '1 enter'))).not.toContain('One email')
+  })
+
+  it('draws two cases on one time axis, under a strip that has the cases still to come', () => {
+    const page = new Trial(bundledCourse, WIDE).openPage('challenges/non-determinism', 'take-turns')
+    const screen = screenOf(played(page, '2 3 enter'))
+    expect(screen).toMatch(/YOU Alice reads( +)● 100 +YOU Alice reads\1● 100/)
+    expect(screen).toMatch(/^ +(0 +0\.5 s +1 s) +\1 *$/m)
+    expect(screen).toMatch(/\? case 3 +\? case 4/)
   })
 
   it('goes back to the decision that did the harm, marks it, and hides the name of the case again', () => {

@@ -51,14 +51,15 @@ const under = (top: PanelWithSection, panel: PanelWithSection): PanelWithSection
 
 /**
  * Where the picture may have to scroll, the result stands above it. While the learner chooses, a
- * picture that would push the rows out of sight is left out.
+ * picture that would push the rows out of sight is left out. Afterwards, the strip and the result move to a third
+ * column if the picture needs their rows.
  */
 export const stackAround = (
   { strip, result, rows, isChoosing }: MachineParts,
   pictures: readonly PanelWithSection[],
   layout: Layout,
   choiceRows: number,
-): { readonly panels: readonly PanelWithSection[]; readonly isWhole: boolean } => {
+): { readonly panels: readonly PanelWithSection[]; readonly isWhole: boolean; readonly isResultAside: boolean } => {
   const columns = pictureColumnsOf(layout)
   const isLow = isPanel(layout)
   const partsWith = (isResultAbove: boolean) => ({
@@ -68,6 +69,9 @@ export const stackAround = (
   const usual = partsWith(isLow)
   const required = [...usual.above, ...pictures, ...usual.below].filter(({ isOptional }) => !isOptional)
   const needed = sum(required.map(panel => panel.heightRange(columns).min))
+  // Beside a third column, the picture can also have the row of the hints.
+  if (layout.sideColumns > 0 && !isChoosing && needed > layout.rows + 1)
+    return { panels: pictures, isWhole: true, isResultAside: true }
   // Only beside the words, and not in a panel, do the choices have to share the picture's column.
   const fits = needed + (layout.isSideBySide && !isLow ? choiceRows : 0) <= layout.rows
   const { above, below } = needed <= layout.rows - Number(!layout.isSideBySide) * VERDICT_ROWS ? usual : partsWith(true)
@@ -76,16 +80,21 @@ export const stackAround = (
   return {
     panels: above[0] && first ? [under(above[0], first), ...others] : [...above, ...(first ? [first] : []), ...others],
     isWhole,
+    isResultAside: false,
   }
 }
 
 /** A third column has the rows as well as the choices. */
 export const withRowsAboveChoices = (
-  { rows }: MachineParts,
+  { strip, result, rows }: MachineParts,
+  isResultAside: boolean,
   choices: readonly Line[],
   { sideColumns: columns, rows: room }: Layout,
   theme: Theme,
-): readonly Line[] => (columns === 0 ? choices : fitWords(paragraphs(rows, choices), { columns, rows: room }, theme))
+): readonly Line[] => {
+  const words = paragraphs(isResultAside && stacked(strip, result), rows, choices)
+  return columns === 0 ? choices : fitWords(words, { columns, rows: room }, theme)
+}
 
 export const describeAround = (
   { strip, result, rows }: MachineParts,

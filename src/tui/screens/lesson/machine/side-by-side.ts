@@ -7,6 +7,7 @@ import { toldStepsOf } from '../../../../engine/player/machine/steps.ts'
 import { casesToCompareOf, type JudgedVisit, type TriedCase } from '../../../../engine/player/machine/visit.ts'
 import { isAtFinalMoment } from '../../../../engine/player/playback.ts'
 import { verdictOnCase } from '../../../../engine/player/routine-verdict.ts'
+import type { StageRun } from '../../../../engine/player/stage-run.ts'
 import { drawPanelStack, resolvedHeightRange } from '../../../stage/stack.ts'
 import { storyViewOf } from '../../../stage/stage.ts'
 import { joinColumns, type Line, line } from '../../../terminal/line.ts'
@@ -56,8 +57,7 @@ const pairOf = (visit: JudgedVisit, shown: TriedCase): readonly TriedCase[] | nu
   return indexes?.includes(shown.caseIndex) ? indexes.map(index => ({ trial, caseIndex: index })) : null
 }
 
-const pictureOf = ({ trial, caseIndex }: TriedCase, stage: PageStage, layout: Layout) => {
-  const run = runOfOpenCase(trial, caseIndex)
+const pictureOf = (run: StageRun, stage: PageStage, layout: Layout) => {
   const panels = picturesOf({ ...stage, story: storyViewOf(run) }, run, layout).filter(
     ({ isOptional }, index) => !isOptional || index === 0,
   )
@@ -78,7 +78,8 @@ const level =
     )
 
 const picturesSideBySide = (pair: readonly TriedCase[], stage: PageStage, layout: Layout): Words => {
-  const pictures = pair.map(one => pictureOf(one, stage, layout))
+  const runs = pair.map(({ trial, caseIndex }) => runOfOpenCase(trial, caseIndex))
+  const pictures = runs.map((run, index) => pictureOf(run, { ...stage, runBeside: runs[1 - index] }, layout))
   const min = Math.max(...pictures.map(one => one.min))
   const ideal = Math.min(MAX_PICTURE_ROWS, Math.max(...pictures.map(one => one.ideal)))
   const parts = pictures.map(
@@ -138,6 +139,7 @@ const drawSideBySide = (state: LessonState, size: Viewport, theme: Theme): reado
   const width = (columns - GAP_COLUMNS) >> 1
   const { title, onceSolved = [] } = currentPageOf(state)
   const shown = pair.map(({ caseIndex }) => caseIndex)
+  const strip = stripOfCases({ trial, shown, over: casesSeen, named: casesSeen })
   const message = pageMessageOf(state, theme)
   const words = paragraphs(
     stacked(
@@ -145,7 +147,7 @@ const drawSideBySide = (state: LessonState, size: Viewport, theme: Theme): reado
         ...line(`${title}\u00a0\u00a0\u00a0 `, 'title'),
         ...(outcome === 'lost' ? routineChecklistLine({ ...state, task }, theme) : []),
       ]),
-      outcome !== 'dilemma-found' && casesSeen > 2 && stripOfCases({ trial, shown, over: casesSeen, named: casesSeen }),
+      outcome !== 'dilemma-found' && trial.goal.machine.cases.length > 2 && oneOf(strip, casesSeen > 2 && strip),
       bannerOf(visit),
     ),
     stacked(

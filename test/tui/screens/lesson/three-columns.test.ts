@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+
+const screenAfter = (lesson: string, page: string, ...keys: readonly string[]): string => {
+  const trial = new Trial(bundledCourse, { columns: 140, rows: 14 }).openPage(lesson, page)
+  return keys.reduce((each, key) => each.press(key).play(), trial).rows.join('\n')
+}
+
+it('a machine keeps its picture beside long words', () => {
+  const screen = screenAfter('challenges/unreliable-network', 'when-to-send-again')
+  expect(screen).toMatch(/YOU speaker.*her phone shows no error/s)
+  expect(screen).toContain('4 hold it until you queue another')
+})
+
+it('a ring is drawn smaller, with the names of its keys apart', () => {
+  const screen = screenAfter('scaling/sharding', 'the-ring', '1', '3', '4', '1', '4', 'enter')
+  expect(screen).toMatch(/Alice.*\n.*D.Bob.*still on its way from C to D/s)
+  expect(screen).not.toContain('page down')
+})
+
+it('the result moves to the third column if the picture needs its rows', () => {
+  const screen = screenAfter('cap/the-ca-myth', 'be-south', '1', 'enter', '!', '3')
+  expect(screen).toMatch(/Bob, island +✗ Bob gets only an error/)
+  expect(screen).not.toContain('page down')
+})
+
+it('the tries keep their headings whole', () => {
+  expect(screenAfter('checkout/repaired', 'the-big-sale')).toMatch(/your tries +tickets +paid twice/)
+})
+
+it('a step that holds keeps its number beside a verdict', () => {
+  expect(screenAfter('onward/game-day', 'plan-for-failure', 'm')).toContain('✓ failed requests: 0')
+})
