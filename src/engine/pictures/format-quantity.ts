@@ -17,7 +17,9 @@ export const formatQuantity = (value: number, unit: (typeof QUANTITY_UNITS)[numb
     case 'perSecond':
       return `${formatRounded(value)} a second`
     case 'usd':
-      return value < 0.01 && value > 0 ? `$${value.toPrecision(2)}` : `$${value.toFixed(2)}`
+      return value < 0.01 && value > 0
+        ? `$${value.toPrecision(2)}`
+        : `$${value.toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`
     case 'count':
       return formatRounded(value)
   }

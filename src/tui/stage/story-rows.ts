@@ -38,11 +38,11 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
 
 type StoryPosition = Pick<StoryView, 'current' | 'deciding' | 'newLines' | 'goneLines' | 'isAtRest' | 'countsHours'>
 
-const MIN_TIME_COLUMNS = 5
 const FINDING_MARK_COLUMNS = 2
 
+/** Includes a blank between the pointer and the longest time. */
 const timeColumnsOf = (lines: readonly StoryLine[]): number =>
-  Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...lines.map(({ atUs }) => atUs))).length)
+  1 + formatUsAsSeconds(Math.max(0, ...lines.map(({ atUs }) => atUs))).length
 
 /** The start of a span lines up with the other times, and its end pushes only its own sentence aside. */
 const timeOf = ({ kind, atUs, end }: StoryLine, timeColumns: number, countsHours = false): string => {

@@ -42,6 +42,11 @@ describe('the app panel', () => {
     expect(draw(run('l@2100 w@2100', 3000)).join('\n')).toContain('▼drop')
   })
 
+  it('keeps a blank between the labels of two faults', () => {
+    const rows = [3200, 3500, 3700, 4000, 4200].flatMap(ms => draw(run(`l@2100 w@2100 x@${ms}`, 5000)))
+    expect(rows.filter(row => /▼[a-z]+▼/.test(row))).toEqual([])
+  })
+
   it('shows a death, the workers that wait for it and the pages that go without it, also after rewinding', () => {
     const session = run('x@2500', 3500)
     expect(read(session)).toMatch(/adverts: dead, \d waiting\./)

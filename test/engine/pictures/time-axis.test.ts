@@ -56,3 +56,12 @@ test('requests that are a minute apart keep their length', () => {
   expect(picture).toContain('//')
   expect(picture.match(/█{5,}/g)).toHaveLength(2)
 })
+
+test('marks with the same text each get their label if their signs differ', () => {
+  const marks = [
+    { when: 'n1 is down', sign: 'bad', text: '$20' },
+    { when: 'knob weather=storm', sign: 'ok', text: '$20' },
+  ]
+  const panel = { kind: 'timeline', axisMs: 2000, rows: [{ label: 'n1', marks }] }
+  expect(drawn(panel, 'set(weather=storm)@200 crash(n1)@1000')).toMatch(/✓ \$20 +✗ \$20/)
+})

@@ -203,7 +203,7 @@ describe('rates', () => {
 describe('the story', () => {
   test('keeps one time format in a long run', () => {
     const running = runOf({ ...loners, script: 'crash(n2)@73740 crash(n3)@302000' }, 302_000)
-    expect(picture(running, 'map story')).toMatch(/302\.00 s.*\n {2}73\.74 .*\n▸302\.00 /)
+    expect(picture(running, 'map story')).toMatch(/302\.00 s.*\n {3}73\.74 .*\n▸ 302\.00 /)
   })
 
   test('stays near its arrows on a wide screen, whose words are whole', () => {

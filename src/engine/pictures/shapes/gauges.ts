@@ -3,6 +3,8 @@ import type { Tint, TintedLabel } from '../label.ts'
 export interface GaugePart {
   readonly amount: number
   readonly tint?: Tint | undefined
+  /** Sets a part that has no name apart from its neighbour, even without colour. */
+  readonly isShaded?: boolean | undefined
   /** The part's name in the legend. Within a `GaugesShape`, parts with the same name have the same fill pattern. */
   readonly name?: string | undefined
   /** The amount with its unit, such as `1.2 MB`, for the legend and for screen readers. */

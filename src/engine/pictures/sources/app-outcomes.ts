@@ -56,7 +56,7 @@ const faultOf = ({ cause }: TraceEvent, nameOf: (node: NodeId) => string): Omit<
   if (cause.kind === 'message-drop') return bad('drop', 'a message was dropped')
   if (cause.kind === 'heal') return { label: { text: 'heal', tint: 'ok' }, sentence: 'a partition healed' }
   if (cause.kind !== 'restart' && cause.kind !== 'resume') return undefined
-  return { label: { text: cause.kind === 'resume' ? 'unfrozen' : 'back', tint: 'ok' }, sentence: `${names} came back` }
+  return { label: { text: cause.kind === 'resume' ? 'unfrozen' : 'up', tint: 'ok' }, sentence: `${names} came back` }
 }
 
 const appended = <T>(list: readonly T[], more: readonly T[]): readonly T[] =>

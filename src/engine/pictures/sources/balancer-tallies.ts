@@ -96,7 +96,7 @@ export const observe = (
 ): BalancerState => {
   const { cause, effects } = event
   const state = effects.reduce((next, effect) => withEffect(next, effect, event, run, servers), before)
-  if (cause.type !== 'deliver' || !servers.includes(cause.node)) return state
+  if ((cause.type !== 'deliver' && cause.type !== 'start') || !servers.includes(cause.node)) return state
   const value = factOf(run, cause.node, overwritten)
   return withTally(state, cause.node, ({ longestQueue, values }) => ({
     longestQueue: Math.max(longestQueue, queueOf(run, cause.node)),

@@ -72,7 +72,10 @@ const outcomeOf = ({ history, lab, clients, haveWorkloadsFinished }: RunView): G
     gauges: [
       {
         label: BLANK,
-        parts: [{ amount: served, tint: 'ok' }],
+        parts: [
+          { amount: served, tint: 'ok' },
+          { amount: failed, tint: 'bad', isShaded: true },
+        ],
         max,
         value: { text, tint: failed > 0 ? 'bad' : 'plain' },
       },

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../kernel/operation.ts'
 import { sum } from '../../kernel/sum.ts'
-import { formatDurationUs } from '../../kernel/time.ts'
+import { formatDurationUs, formatTrimmedSeconds } from '../../kernel/time.ts'
 import { withLabErrorPath } from '../../lab/definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../lab/definition/panels/panel-schema.ts'
 import {
@@ -15,6 +15,7 @@ import { parseStaticNodeSet } from '../../lab/resolve/resolve-nodes.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
+import { nameOfPart } from '../fog.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import type { TintedLabel } from '../label.ts'
 import { roundedUpTimeAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
@@ -52,6 +53,9 @@ const AXIS_BREAK_RATIO = 1.5
 
 const DURATION_TOLERANCE = 0.01
 
+/** Seconds get two decimals, as in the goal and the time bar beside the picture. */
+const formatWait = (us: number): string => (us < 1e6 ? formatDurationUs(us) : formatTrimmedSeconds(us / 1000))
+
 const hasGivenUp = ({ operation }: TracedRequest): boolean =>
   operation.outcome === 'unknown' && !isAwaitingReply(operation)
 
@@ -82,7 +86,7 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
   const isPending = call.endedUs === undefined
   const note: TintedLabel = call.isLost
     ? { text: '✗ lost', tint: 'bad' }
-    : { text: isPending ? (isDone ? 'no answer yet' : '') : formatDurationUs(toUs - sentUs) }
+    : { text: isPending ? (isDone ? 'no answer yet' : '') : formatWait(toUs - sentUs) }
   const last: SpanBar = { ...(bars.pop() ?? { ...NETWORK_STYLE, fromUs: sentUs }), toUs, isOpen: isPending }
   // Text on a bar would hide its shading.
   const hasTextInside = bars.length === 0 && !isPending && !call.isLost && !last.isShaded
@@ -140,7 +144,7 @@ const ownWorkRows = ({ operation, calls, omittedCallCount, endUs }: TracedReques
   const fromUs = Math.max(...ownCalls.map(call => (call.isLost ? endUs : (call.endedUs ?? endUs))))
   const isNegligible = endUs - fromUs <= MIN_PHASE_FRACTION * (endUs - operation.invokedUs)
   if (operation.outcome !== 'ok' || ownCalls.length === 0 || omittedCallCount > 0 || isNegligible) return []
-  const note = { text: formatDurationUs(endUs - fromUs) }
+  const note = { text: formatWait(endUs - fromUs) }
   return [{ label: { text: ' reading' }, bars: [{ ...MACHINE_STYLE, fromUs, toUs: endUs, note }] }]
 }
 
@@ -168,10 +172,13 @@ const rowsOf = (
     isOpen: isAwaitingReply(operation),
     isPinned: true,
   }
-  const text = `${verb} ${formatDurationUs(endUs - invokedUs)}${isStale ? ', stale answer' : ''}`
+  const text = `${verb} ${formatWait(endUs - invokedUs)}${isStale ? ', stale answer' : ''}`
   const rows: SpanRow[] = [
     {
-      label: { text: request.name ?? displayNameOf(run.lab, client), tint: pageContext.colourOf(client) ?? 'strong' },
+      label: nameOfPart(pageContext, client, {
+        text: request.name ?? displayNameOf(run.lab, client),
+        tint: pageContext.colourOf(client) ?? 'strong',
+      }),
       bars: [{ ...requestBar, text, tint: hasFailed || isStale ? 'bad' : 'strong' }],
     },
     ...collapseDurations(callRows(request, run, pageContext)),
@@ -231,7 +238,7 @@ const legendOf = (
   labels: { readonly travelling: string; readonly processing: string },
   { nowUs, lab }: RunView,
 ): readonly TintedLabel[] => {
-  if (requests.length === 0) return [{ text: ' ' }]
+  if (requests.every(({ calls }) => calls.length === 0)) return [{ text: ' ' }]
   // The wait for an answer that never comes is neither travel nor work.
   const hasAllAnswers = (request: TracedRequest): boolean =>
     !hasGivenUp(request) &&
@@ -248,7 +255,7 @@ const legendOf = (
   const machineUs =
     soleRequest && soleRequest.endUs - soleRequest.operation.invokedUs - networkWaitSoFarUs(soleRequest, nowUs)
   const entry = (text: string, us: number | undefined): string =>
-    us === undefined ? text : `${text} ${us < 1000 ? '< 1 ms' : formatDurationUs(us)}`
+    us === undefined ? text : `${text} ${us < 1000 ? '< 1 ms' : formatWait(us)}`
   const travelling = { ...NETWORK_STYLE, text: entry(`█ ${labels.travelling}`, networkUs) }
   if (
     !rows.some(({ bars }) => bars.some(bar => bar.isShaded)) &&

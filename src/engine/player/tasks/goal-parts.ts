@@ -1,3 +1,4 @@
+import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { Goal, GoalPart } from '../../lab/definition/tasks.ts'
 import {
   parseMeasureExpression,
@@ -22,11 +23,12 @@ const formatValue = (value: number): string =>
 
 /** Null if any of the measures has no value yet. */
 export const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
-  const parts = splitPlaceholders(text).map((part, index) => {
+  const parts = splitPlaceholders(text).map((part, index, all) => {
     if (index % 2 === 0) return part
     const measure = withoutDurationUnit(part)
     const value = context.measure(parseMeasureExpression(measure))
     if (value === null) return null
+    if (all[index - 1]!.endsWith('$') && value >= 1000) return formatWithCommas(Math.round(value))
     return measure === part ? formatValue(value) : formatQuantity(value, 'ms')
   })
   return parts.includes(null) ? null : parts.join('')

@@ -58,8 +58,8 @@ export const drawGaugeBar = (gauge: Gauge, legendNames: readonly string[], width
   const fillableCells = fillableWidth(gauge, width)
   const unroundedWidths = unroundedPartWidths(gauge, width)
   const cellsPerPart = cellCounts(unroundedWidths)
-  const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
-    const fill = gaugeFillOf(name === undefined ? 0 : legendNames.indexOf(name), unicode)
+  const filled = gauge.parts.flatMap(({ name, isShaded = false, tint = 'plain' }, index): TextSpan[] => {
+    const fill = gaugeFillOf(name === undefined ? Number(isShaded) : legendNames.indexOf(name), unicode)
     // Only the last part may be a sliver, such as `▎`, because an earlier one would leave a hole in the bar.
     const isLast = index === cellsPerPart.findLastIndex(count => count > 0)
     const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1

@@ -162,11 +162,11 @@ export const drawBarSubrow = (
   for (const placed of subrow.placedBars.toReversed())
     if (!fitsText(placed) && !annotateBar(placed.bar, placed) && marks.every(({ x }) => x < placed.left))
       widenOpenBar(plot, placed, top, theme)
-  const labelledMarkTexts = new Set<string>()
+  const labelledMarks = new Set<string>()
   const marksAboveLabels: typeof marks = []
   for (const { mark, x } of marks.toReversed()) {
-    if (labelledMarkTexts.has(mark.text) || !annotate(mark, x, x + 1, markY)) continue
-    labelledMarkTexts.add(mark.text)
+    if (labelledMarks.has(mark.sign + mark.text) || !annotate(mark, x, x + 1, markY)) continue
+    labelledMarks.add(mark.sign + mark.text)
     if (yBelowBars > markY) marksAboveLabels.push(...marksAbove(mark.text, x))
   }
   // A mark needs its own label if another one stands below it.

@@ -4,6 +4,7 @@ import { Canvas } from '../../terminal/canvas.ts'
 import { verticalBarGlyphs } from '../../terminal/glyphs.ts'
 import { type Line, line, truncateLine } from '../../terminal/line.ts'
 import type { Theme } from '../../terminal/theme.ts'
+import { packRows } from '../../widgets/prose/line-blocks.ts'
 import type { Panel } from '../panel.ts'
 
 /** The axis, the legend and the queue. */
@@ -69,10 +70,12 @@ const queueLine = (shape: WaitsShape, width: number, { glyph }: Theme): Line => 
 export const waitsPanel = (shape: WaitsShape): Panel => ({
   heightRange: () => ({ min: FIXED_ROWS + PLOT_ROWS.min, max: FIXED_ROWS + PLOT_ROWS.max }),
   draw: (width, height, theme) => {
-    const legend = countsOf(shape).flatMap(([fate, count]) => [
+    const entries = countsOf(shape).map(([fate, count]) => [
       { text: glyphOf(fate, theme), style: TINTS[fate] },
-      { text: ` ${count} ${fate}  ` },
+      { text: ` ${count} ${fate}` },
     ])
+    // While a run plays, all four fates may be too wide. The queue's row then tells of those who wait.
+    const [legend = []] = packRows(entries, width)
     const plot = drawPlot(shape, width, Math.max(PLOT_ROWS.min, height - FIXED_ROWS), theme)
     return [...plot, legend, queueLine(shape, width, theme)]
       .slice(0, height)
