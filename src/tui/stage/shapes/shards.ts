@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { sum } from '../../../engine/kernel/sum.ts'
 import type { ShardsShape, Strip } from '../../../engine/pictures/shapes/shards.ts'
 import { Canvas } from '../../terminal/canvas.ts'
@@ -17,6 +18,7 @@ const RADIUS = { min: 3, max: 6 }
 const BAND_HALF_WIDTH = 0.57
 /** As a share of the circle. */
 const ARROW_GAP = 1 / 16
+const NUDGE = 1 / 40
 const TONES: readonly Tone[] = ['cyan', 'magenta', 'ok', 'highlight', 'blue']
 
 type Mark = ShardsShape['marks'][number]
@@ -223,8 +225,16 @@ const drawCircle = (canvas: Canvas, shape: ShardsShape, theme: Theme): void => {
     }
   }
   for (const { place, server } of points) put(place, servers[server]?.name.slice(-1) ?? '?', server)
+  const pointUnder = (place: number): (typeof points)[number] | undefined =>
+    points.find(point => isDeepStrictEqual(cellOnCircle(point.place), cellOnCircle(place)))
   for (const { place, label } of marks) {
-    put(place, glyph.event)
+    // A key that would cover a point moves aside, and stays on its own side of it.
+    const step = pointUnder(place)?.server === now.ownerAt(place) ? -NUDGE : NUDGE
+    put(
+      [0, 1, 2].map(steps => place + steps * step).find(one => !pointUnder(one)) ?? place,
+      glyph.event,
+      now.ownerAt(place),
+    )
     const { x, y } = cellOnCircle(place, Math.max(1, radius.y / 4))
     const text = sanitizeLine(label.text)
     canvas.text(x <= radius.x ? x : x + 1 - stringWidth(text), y, text, label.tint)

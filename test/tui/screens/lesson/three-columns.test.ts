@@ -13,9 +13,9 @@ it('a machine keeps its picture beside long words', () => {
   expect(screen).toContain('4 hold it until you queue another')
 })
 
-it('a ring is drawn smaller, with the names of its keys apart', () => {
+it('a ring is drawn smaller, with all its points and the names of its keys', () => {
   const screen = screenAfter('scaling/sharding', 'the-ring', '1', '3', '4', '1', '4', 'enter')
-  expect(screen).toMatch(/Alice.*\n.*D.Bob.*still on its way from C to D/s)
+  expect(screen).toMatch(/Alice.*\n.*D.Bob.*●A.*still on its way from C to D/s)
   expect(screen).not.toContain('page down')
 })
 
