@@ -53,8 +53,9 @@ const AXIS_BREAK_RATIO = 1.5
 
 const DURATION_TOLERANCE = 0.01
 
-/** Seconds get two decimals, as in the goal and the time bar beside the picture. */
-const formatWait = (us: number): string => (us < 1e6 ? formatDurationUs(us) : formatTrimmedSeconds(us / 1000))
+/** A few seconds get two decimals, as in the goal and the time bar beside the picture. */
+const formatWait = (us: number): string =>
+  us >= 1e6 && us < 1e7 ? formatTrimmedSeconds(us / 1000) : formatDurationUs(us)
 
 const hasGivenUp = ({ operation }: TracedRequest): boolean =>
   operation.outcome === 'unknown' && !isAwaitingReply(operation)

@@ -22,7 +22,8 @@ const countMissingRows = (state: LessonState, layout: Layout, theme: Theme): num
   const room = { ...layout, rows: layout.rows - (layout.sideColumns > 0 ? 0 : estimateControlRows(state)) }
   const { lines, lostGaps } = fitPage(state, room, theme)
   // A machine's picture needs the third column more than its words need their gaps.
-  return lines.length - room.rows + Number(lostGaps > 1 && routineOfPage(state) === null)
+  const sparesGaps = layout.sideColumns > 0 && routineOfPage(state) !== null
+  return lines.length - room.rows + Number(lostGaps > 1 && !sparesGaps)
 }
 
 const dependenciesOf = ({ lesson, page }: LessonState, { size }: ScreenContext): readonly unknown[] => [

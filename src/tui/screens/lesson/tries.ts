@@ -162,13 +162,13 @@ const layOutColumns = ({ switches, headings, tries }: TriesTable, columns: numbe
   return { detail, first, widths }
 }
 
-/** A heading that is wider than its column begins further left. Null if that leaves no room for the title. */
+/** A heading that is wider than its column borrows from its neighbours. Null if the row is too short for that. */
 const wholeHeadOf = (title: Line, headings: readonly Line[], { first, widths }: ColumnLayout): Line | null => {
   const head = [...title]
   for (const [index, heading] of headings.entries()) {
     const latestStart = first + sum(widths) - sum(headings.slice(index).map(one => GAP + lineWidth(one)))
-    const padding = Math.min(first + sum(widths.slice(0, index)), latestStart) - lineWidth(head)
-    if (padding < 0) return null
+    if (latestStart < lineWidth(head)) return null
+    const padding = Math.max(0, Math.min(first + sum(widths.slice(0, index)), latestStart) - lineWidth(head))
     head.push(...line(' '.repeat(GAP + padding)), ...heading)
   }
   return head

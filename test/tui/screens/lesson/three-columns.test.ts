@@ -27,6 +27,7 @@ it('the result moves to the third column if the picture needs its rows', () => {
 
 it('the tries keep their headings whole', () => {
   expect(screenAfter('checkout/repaired', 'the-big-sale')).toMatch(/your tries +tickets +paid twice/)
+  expect(screenAfter('cap/the-ca-myth', 'rig-the-demo', 'm')).toMatch(/your tries +Alice waits +Bob waits/)
 })
 
 it('a step that holds keeps its number beside a verdict', () => {
