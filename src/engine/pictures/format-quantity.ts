@@ -17,7 +17,9 @@ export const formatQuantity = (value: number, unit: (typeof QUANTITY_UNITS)[numb
     case 'perSecond':
       return `${formatRounded(value)} a second`
     case 'usd':
-      return value < 0.01 && value > 0 ? `$${value.toPrecision(2)}` : `$${value.toFixed(2)}`
+      return value < 0.01 && value > 0
+        ? `$${value.toPrecision(2)}`
+        : `$${value.toFixed(2).replace(/\B(?=(\d{3})+\.)/g, ',')}`
     case 'count':
       return formatRounded(value)
   }
