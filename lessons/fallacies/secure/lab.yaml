@@ -360,9 +360,10 @@ goals:
       check-name: read the certificate
       hang-up: hang up
     cases:
-      - { say: the bank answers, knobs: { shows: real }, untilMs: 1500 }
       - { say: a forged certificate, do: x@0, untilMs: 1500 }
       - { say: the attacker's name, knobs: { shows: own }, do: x@0, untilMs: 1500 }
+      - { say: the bank answers, knobs: { shows: real }, untilMs: 1500 }
+    endsOn: 2
     passed:
       - { text: The bank pays $20, when: knob shows=real, truth: bank has kiosk=20 }
       - { text: Nothing is stolen, truth: alice.add fail and you shows reads="nothing yet" }
@@ -385,15 +386,15 @@ goals:
       - Which of the things that you know could come from the attacker?
       - He can forge a certificate, or get a real one for a name of his own. And he runs the cafe's DNS.
       - Make both checks. Send only if the issuer is trusted and the name is bank.example.
-    solution: choose(check-issuer) choose(check-name) choose(send) choose(hang-up) choose(hang-up)
+    solution: choose(check-issuer) choose(hang-up) choose(check-name) choose(hang-up) choose(send)
     wrong:
       - do: choose(check-name) choose(send)
         because: Anybody can write a name.
         truth: knob shows=forged and bank has kiosk=900
-      - do: choose(check-issuer) choose(send) choose(hang-up)
+      - do: choose(check-issuer) choose(hang-up) choose(send)
         because: An attacker can get a real certificate for his own name.
         truth: knob shows=own and bank has kiosk=900
-      - do: choose(check-issuer) choose(check-name) choose(send) choose(hang-up) choose(send)
+      - do: choose(check-issuer) choose(hang-up) choose(check-name) choose(send)
         because: A name that DNS gave you may be the attacker's.
         truth: knob shows=own and bank has kiosk=900
   - id: paid-twice
