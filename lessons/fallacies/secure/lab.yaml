@@ -397,6 +397,9 @@ goals:
       - do: choose(check-issuer) choose(hang-up) choose(check-name) choose(send)
         because: A name that DNS gave you may be the attacker's.
         truth: knob shows=own and bank has kiosk=900
+      - do: choose(hang-up)
+        because: Whoever trusts nobody cannot pay either.
+        truth: knob shows=real and alice.add fail
   - id: paid-twice
     anyRun: true
     knobs: { travel: sealed, signed: "yes" }
