@@ -195,7 +195,7 @@ goals:
   - id: shrink
     say: Find the fault that matters
     tradeoff: true
-    why: Only East's delay matters, because it lets West read before East writes. This small test fails every time, so it can check a fix.
+    why: Only East's delay matters, because it lets West read before East writes.
     steps:
       - say: leave only one fault on
         when: >-
