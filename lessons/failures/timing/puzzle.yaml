@@ -150,7 +150,7 @@ results:
   - { say: Bob waits, wait: bob }
 
 puzzle:
-  say: Keep the count right
+  say: Survive three bad days
   days:
     slow: { say: counting takes 2 s, knobs: { job: long }, do: w@50 }
     crash: { say: North crashes at work, do: w@50 k@250 }
