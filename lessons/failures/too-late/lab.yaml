@@ -47,7 +47,7 @@ panels:
           when: knob speed=fast
           tint: lit
           anyRun: true
-        - { text: "the timeout has adapted to {fact timeout of app|ms}", when: knob adapt=on, tint: lit, anyRun: true }
+        - { text: "the timeout is now {fact timeout of app|ms}", when: knob adapt=on, tint: lit, anyRun: true }
         - { text: "the server has received {calls of trains} requests", when: knob who=crowd, anyRun: true }
   work:
     kind: gauges
@@ -76,8 +76,8 @@ words: { nothing: a platform, no queue: "0", unanswered: gave up }
 crowds: { crowd: [a traveller, travellers], crowds: [a traveller, travellers], group: [a traveller, travellers] }
 story:
   asks read: "{client} {asks|ask} for the platform"
-  answered read: "{client} {reads|read} the platform"
-  late answer: "An answer comes that nobody waits for // {times} answers come that nobody waits for"
+  answered read: "{client} {gets|get} an answer"
+  late answer: "An answer comes too late // {times} answers come too late"
   refused-at-live-node: ""
 handsOn:
   repairs:
@@ -247,7 +247,7 @@ goals:
     endsOn: 2
     passed:
       - { text: All 27 are served, when: knob who=group, truth: measure ok = 27 }
-      - { text: "{ok} served, {fail} told at once", truth: measure fail >= 1 and measure unknown = 0 }
+      - { text: "{ok} served, {fail} refused", truth: measure fail >= 1 and measure unknown = 0 }
     steps:
       - say: nobody waits 3 s in vain
         when: not crowds,group unknown
