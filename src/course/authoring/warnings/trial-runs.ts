@@ -1,12 +1,14 @@
 import { RunError } from '../../../engine/kernel/run-error.ts'
 import type { TraceEvent } from '../../../engine/kernel/trace.ts'
 import type { Lab } from '../../../engine/lab/definition/lab.ts'
+import { hasMachine, type MachineGoal } from '../../../engine/lab/definition/tasks.ts'
 import { parseScript } from '../../../engine/lab/language/script-text.ts'
 import { createRun } from '../../../engine/lab/run/create-run.ts'
 import type { AnalysisOptions, RunInputs } from '../../../engine/lab/run/run-state.ts'
 import { RunView } from '../../../engine/lab/run/run-view.ts'
 import { advanceRunByOneEvent, letTimePassUntil } from '../../../engine/lab/run/scheduler.ts'
 import { puzzleTimeLimitUs, timedKeyPressesIn } from '../../../engine/player/tasks/puzzle.ts'
+import { runOfCase, trialsOfSolution } from '../../../engine/player/tasks/trial.ts'
 
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
@@ -60,18 +62,23 @@ export const observeRun = (lab: Lab, inputs: RunInputs, { findings = [], observe
   if (!run.ended) observe(new RunView(run), null)
 }
 
+const solvedCasesOf = (lab: Lab, goal: MachineGoal): readonly RunInputs[] =>
+  trialsOfSolution(lab, goal).flatMap(({ routine }) => goal.machine.cases.map(one => runOfCase(one, routine)))
+
 /** Shows the observer as much as can happen in a lab, until it is done. A run that fails just ends early. */
 export const observeTrialRuns = (lab: Lab, extraRuns: readonly RunInputs[], observer: Observer): void => {
   // Protocols report some facts and notes only when a reply fails to arrive.
   const lossyLab: Lab = { ...lab, network: { ...lab.network, loss: 0.3 } }
   const trials = [
-    ...trialRunsOf(lab, extraRuns).map(inputs => [lab, inputs] as const),
-    ...keyPressRunsOf(lab).map(inputs => [lossyLab, inputs] as const),
+    ...trialRunsOf(lab, extraRuns).map(inputs => [lab, () => [inputs]] as const),
+    ...keyPressRunsOf(lab).map(inputs => [lossyLab, () => [inputs]] as const),
+    // Finding a machine's routine takes runs of its own.
+    ...lab.goals.filter(hasMachine).map(goal => [lab, () => solvedCasesOf(lab, goal)] as const),
   ]
-  for (const [variant, inputs] of trials) {
+  for (const [variant, runs] of trials) {
     if (observer.isDone()) return
     try {
-      observeRun(variant, inputs, observer)
+      for (const inputs of runs()) observeRun(variant, inputs, observer)
     } catch (error) {
       if (!(error instanceof RunError)) throw error
     }
