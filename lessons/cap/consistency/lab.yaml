@@ -200,7 +200,7 @@ goals:
       because: Sydney has been down, but it had to fall behind while it was running.
     steps:
       - { say: Alice has her OK, when: alice.write ok min 2 }
-      - { say: then Carol reads an old gate, when: see stale-read by carol }
+      - { say: then Carol reads gate 1, when: see stale-read by carol }
     remarks:
       - when: servers has gate=2 or servers has gate=3 or servers has gate=4
         text: Sydney has caught up by now. Move the flight again, and let Carol ask sooner.

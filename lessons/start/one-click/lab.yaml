@@ -66,6 +66,7 @@ story:
   applied: "{node} takes ${value}"
   lost answer: "{from}'s answer is lost"
   lost request: "{from}'s request is lost"
+  gave up: The shop gives up
   duplicate recognised: The bank recognises the key // The bank recognises {times} retries
   refused-at-live-node: ""
   out-of-order: ""
