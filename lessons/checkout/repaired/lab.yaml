@@ -123,7 +123,7 @@ panels:
           }
         - { text: "· Freeze: the backup has charged Dave", when: ever (sent reply dave from backup) }
         - { text: "✗ Freeze: Dave paid for every attempt", when: dave ok and knob keys=off, tint: bad }
-        - { text: "✓ Freeze: backoff outlasted it for Dave", when: dave ok, tint: ok }
+        - { text: "✓ Freeze: with backoff, Dave got through", when: dave ok, tint: ok }
         - {
             text: "✗ Freeze: Dave paid for nothing",
             when: dave unknown and not dave open and ever (sent reply dave from payments),
@@ -214,14 +214,14 @@ knobs:
 goals:
   - id: big-sale
     say: Sell out
-    why: Any machine can tell you about a seat. But only payments knows the key, so only there is a second try safe.
+    why: Any machine can tell you about a seat. But only payments knows the key, so a retry has to go back there.
     needs: [stock, charge]
     tradeoff: true
     steps:
       - say: all 20 get a ticket
         when: ended and measure ok of bob,carol,alice,dave,buyers = 20
         now: "{ok of bob,carol,alice,dave,buyers}"
-        column: tickets
+        column: sold
         total: "20"
         because:
           - { when: knob stock=stop, text: "Stock 1 never answered again, and nobody asked stock 2." }
@@ -231,7 +231,7 @@ goals:
         # Every order asks payments first, and no request is lost. So each charge of the backup is a second one.
         when: ended and measure applied of backup = 0 and not see duplicate-applied
         now: "{applied of backup}"
-        column: paid twice
+        column: overpaid
         denies: true
         because: Payments was silent, but it took the money. The backup had never seen those keys, so it took it again.
     tips:
