@@ -205,7 +205,8 @@ base/acid-or-base/lesson.md:
     hash: "004f24b9"
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "48e39e6e" }
   So let every writer first: { tried: PostgreSQL 15.18, hash: "7f44271f" }
-  After an abort rerun the: { tried: PostgreSQL 15.18, test: acid-or-base.all, hash: "b4c1062c" }
+  After an abort rerun the: { tried: PostgreSQL 15.18, test: acid-or-base.all, hash: "3028561d" }
+  SQL's COMMIT cannot be resent: { tried: PostgreSQL 15.18, test: acid-or-base.all, hash: "81222308" }
 base/acid-or-base/quiz.yaml:
   sold-twice: { tried: PostgreSQL 18.6, hash: "9d9d0f18" }
 base/basically-available/lesson.md:
@@ -220,7 +221,7 @@ base/conflict-resolution/lesson.md:
   Cassandra does this for each: { read: "Cassandra 5.0 documentation, Dynamo", hash: "1bd7c761" }
   snippet 1: { tried: Node 20.20.2, test: conflict-resolution, hash: "1b95cb1f" }
 base/eventual-consistency/lesson.md:
-  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "9e57049e" }
+  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "46328833" }
   snippet 2: { tried: Node 20.20.2 and 26.10.0, test: eventual-consistency, hash: "57cded1e" }
   In tests use Vitest's expect.poll: { tried: Vitest 4.1.12 and 5.1.2, hash: "da54d413" }
   Like you each replica starts: { notAdvice: It names a part of the lesson's own code or picture }
@@ -380,7 +381,7 @@ fallacies/behind-the-firewall/lesson.md:
     { tried: jose 6.3.1, read: "RFC 9068, section 4, as others quote it", test: behind-the-firewall, hash: "652a0c20" }
 fallacies/homogeneous/lesson.md:
   Alice's new app orders a: { notAdvice: It names a part of the lesson's own code or picture }
-  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "3d8920f5" }
+  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "4d81e941" }
   snippet 2:
     {
       tried: "Node 20.20.2; Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2",
@@ -422,7 +423,7 @@ fallacies/transport-cost/lesson.md:
     {
       tried: "Node 20.20.2 behind nginx 1.31.1; Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2",
       test: transport-cost,
-      hash: "7b0388c5",
+      hash: "e20040e1",
     }
 onward/game-day/lesson.md:
   It has the cause hints: { notAdvice: It names a flag of netsplit }
@@ -434,12 +435,12 @@ pacelc/four-quadrants/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "c07afbae" }
 pacelc/latency-or-consistency/lesson.md:
   Call every replica at once: { notAdvice: It names a part of the lesson's own code or picture }
-  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "d036c893" }
+  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "5634fb3b" }
   snippet 2: { tried: Node 20.20.2 and 26.10.0, test: latency-or-consistency, hash: "66b7acb9" }
   You wrote as Berlin and: { notAdvice: It names a part of the lesson's own code or picture }
 pacelc/why-it-matters/lesson.md:
   In Cassandra each request names: { read: "Cassandra 5.0 documentation, Dynamo", hash: "22822251" }
-  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "5097ef23" }
+  snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "ffa99dfa" }
 scaling/caching/lesson.md:
   snippet 1: { tried: Node 26.15.1, test: protocols.slow, hash: "d0ac5508" }
 scaling/queues/lesson.md:

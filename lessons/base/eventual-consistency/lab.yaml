@@ -353,7 +353,7 @@ goals:
         now: "{messages}"
         column: messages
         because: Every sync costs a message, and the bound does not need this many.
-    why: Syncing with all four takes 0.8 s, which just fits into the 1 s bound. So a tighter bound needs more syncs, even when nothing has changed.
+    why: Four syncs take 0.8 s, just within the bound. So a tighter bound needs more syncs, even without writes.
     lost:
       - when: bob.read#1 fail or bob.read#2 fail or bob.read#3 fail
         because: Nothing has failed, but syncing with all four takes longer than the bound.

@@ -388,7 +388,7 @@ predictions:
 goals:
   - id: largest-packet
     say: Fit the tunnel
-    why: With 40 bytes of headers, that is exactly 1,400. In 2015, an MTU black hole cut some users off from Cloudflare. Smaller packets were its first fix.
+    why: With headers, that makes 1,400. In 2015, smaller packets were Cloudflare's first fix for a black hole.
     needs: [data]
     tradeoff: true
     knobs: { scene: size }

@@ -240,7 +240,7 @@ goals:
   - id: error-page
     faults: true
     say: Make Chicago refuse Carol
-    why: Alone, Chicago cannot tell whether it has missed a write. So R2 breaks the page, over a number that nobody needs to be exact.
+    why: Alone, Chicago cannot tell whether it has missed a write. So R2 breaks the page, over a number that need not be exact.
     when: carol.read fail key likes
     remarks:
       - { when: n3 is down, text: "A dead replica refuses nothing. Chicago has to be up, and unable to answer." }

@@ -67,7 +67,7 @@ export const pacelc: Protocol[] = [
   {
     places: ['pacelc/why-it-matters/pseudo-code'],
     promise: 'finds a write or a delete that any two replicas have, or fails',
-    assumes: ['Never written is time 0', 'A delete must leave a tombstone with its own time'],
+    assumes: ['A missing record has time 0', 'A delete must leave a timestamped tombstone'],
     scene: async ({ machine, local, remote, together, retry, pick, now }) => {
       const old = pick([
         { id: '', time: 0, account: null },
