@@ -57,5 +57,7 @@ export interface PathShape {
   readonly lineNames: readonly string[]
   readonly boxes: readonly PathBox[]
   readonly rows: readonly PathRow[]
+  /** Whether the rows are the latest of a longer history, so that the oldest may give way. */
+  readonly isRolling?: boolean
   readonly slowLinks?: readonly PathLink[]
 }

@@ -289,6 +289,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
           ...shownRows(rows, order, arrowRows).map(row => drawnRow(row, run, pageContext)),
           ...(fog ? pathRowsOf(seen.rows, Math.min(messageRows, MAX_ROWS_IN_FOG), pageContext) : messagesInClear()),
         ],
+        isRolling: messageRows > 0 && rows.length === 0 && !isRepetitive(summary),
         slowLinks: (fog?.showsDelays ?? true) ? slowLinksOf(boxes, run) : [],
       }
       const corner = (rows.length > 0 && legend(run, pageContext)) || aside(run, pageContext)

@@ -14,6 +14,8 @@ const MAX_PITCH = 28
 const MAX_BOX_WIDTH = 20
 /** Below this pitch, the boxes touch. */
 const ROOMY_PITCH = 14
+/** What the lowest screen has room for, under a heading and boxes of two lines. */
+const MIN_ROLLING_ROWS = 6
 
 const boxHeightOf = ({ boxes }: PathShape): number => Math.max(...boxes.map(({ lines }) => lines.length)) + 2
 
@@ -101,13 +103,23 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
   ]
 }
 
-export const pathPanel = (shape: PathShape): Panel => {
-  const min = boxHeightOf(shape) + sum(shape.rows.map(({ isTall }) => (isTall ? 2 : 1)))
-  const max = min + shape.rows.length
+/** The unused rows give way first, and then the oldest, because a verdict is about the latest. */
+const withRowsThatFit = (shape: PathShape, height: number): PathShape => {
+  if (!shape.isRolling) return shape
+  const used = 1 + shape.rows.findLastIndex(({ arrows, passing = [] }) => arrows.length + passing.length > 0)
+  return { ...shape, rows: shape.rows.slice(Math.max(0, used - (height - boxHeightOf(shape))), used) }
+}
+
+export const pathPanel = (shape: PathShape, isLow = false): Panel => {
+  const whole = boxHeightOf(shape) + sum(shape.rows.map(({ isTall }) => (isTall ? 2 : 1)))
+  const min = isLow && shape.isRolling ? Math.min(whole, boxHeightOf(shape) + MIN_ROLLING_ROWS) : whole
+  const max = whole + shape.rows.length
   return {
     heightRange: () => ({ min, max }),
     draw: (width, height, theme) =>
-      drawPath(shape, width, height >= max ? max : Math.min(min, height), height >= max ? 1 : 0, theme),
+      height >= max
+        ? drawPath(shape, width, max, 1, theme)
+        : drawPath(withRowsThatFit(shape, height), width, Math.min(whole, height), 0, theme),
     describe: () => describePath(shape).map(text => [textSpanOfLabel({ text })]),
   }
 }
