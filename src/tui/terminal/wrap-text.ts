@@ -34,6 +34,10 @@ const splitAtCjk = (spans: readonly TextSpan[]): readonly Word[] => {
   })
 }
 
+/** Keeps phrases such as "5 ms", "10 %", "case 2" and "(day 2)" on one line. */
+const withNoBreakSpaces = (text: string): string =>
+  text.replace(/(?<=\d) (?=%|(?:s|ms|min|h|[kMG]B)\b)|(?<=\b[Cc]ase|\(day) (?=\d)/g, '\u00a0')
+
 /** A word may have several styles. A no-break space becomes an ordinary space inside its word. */
 const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   const words: (Word | 'line end')[] = []
@@ -43,7 +47,7 @@ const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
     current = []
   }
   for (const span of spans) {
-    for (const piece of span.text.split(/( +|\n)/)) {
+    for (const piece of withNoBreakSpaces(span.text).split(/( +|\n)/)) {
       if (piece === '') continue
       if (piece === '\n') {
         finish()

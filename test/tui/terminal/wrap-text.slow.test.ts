@@ -39,6 +39,10 @@ describe('wrap', () => {
     expect(texts(wrapText('5\u00a0ms', 5))).toEqual(['5 ms'])
   })
 
+  it.each(['3 s', '0.5 ms', '10 %', 'case 2', '(day 2)'])('does not break %s', phrase => {
+    expect(texts(wrapText(`until ${phrase}`, 5 + phrase.length))).toEqual(['until', phrase])
+  })
+
   it('gives each wide character a row of its own if only one column is left', () => {
     expect(texts(wrapText('日本語😀', 1))).toEqual(['日', '本', '語', '😀'])
   })

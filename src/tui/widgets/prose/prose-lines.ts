@@ -15,17 +15,13 @@ const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = 
   highlight: 'highlight',
 }
 
-/** Keeps phrases such as "5 ms", "10 %" and "(day 2)" on one line. */
-export const withNoBreakSpaces = (text: string): string =>
-  text.replace(/(?<=\d) (?=%|(?:s|ms|min|h|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
-
-/** Any text, made safe to print and with its units kept. */
-export const textLine = (text: string, style?: Style): Line => line(withNoBreakSpaces(sanitizeLine(text)), style)
+/** Any text, made safe to print. */
+export const textLine = (text: string, style?: Style): Line => line(sanitizeLine(text), style)
 
 /** Converts parsed prose into styled text that is safe to print. */
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({
-    text: withNoBreakSpaces(sanitizeLine(text)),
+    text: sanitizeLine(text),
     // A `stage:` link has the colour of its target on the stage.
     ...(style && { style: colour === undefined ? STYLES[style] : (['highlight', colour] as const) }),
   }))

@@ -79,7 +79,7 @@ export const describeWayBack = ({ trial, blamed, lastTry }: ChoosingVisit): stri
 /** Nothing if a decision of this case alone may have done the harm. */
 export const sameViewWords = ({ twin, caseIndex }: JudgedVisit, isBeside: boolean, { glyph }: Theme): Words => {
   if (twin === null || twin.shares === 'some') return null
-  const other = `case\u00a0${twin.caseIndex + 1}`
+  const other = `case ${twin.caseIndex + 1}`
   const view =
     twin.shares === 'all'
       ? `You saw the same ${isBeside ? 'in both' : `as in ${other}`}`

@@ -94,7 +94,7 @@ const machinesByPlace = (part: SystemPart, style: BoxStyle, unicode: boolean): r
 
 /** A number stays with its unit. */
 const wrapFact = (fact: string, width: number): readonly Line[] => {
-  const text = line(fact.replace(/(\d) (?=(?:m?s|%)(?!\w))/g, '$1\u00a0'))
+  const text = line(fact)
   return wrapToWidth(text, Math.max(width, longestWordWidth(text))).map(row => line(plainText(row), 'dim'))
 }
 
