@@ -45,10 +45,12 @@ const timeColumnsOf = (lines: readonly StoryLine[]): number =>
   1 + formatUsAsSeconds(Math.max(0, ...lines.map(({ atUs }) => atUs))).length
 
 /** The start of a span lines up with the other times, and its end pushes only its own sentence aside. */
-const timeOf = ({ kind, atUs, end }: StoryLine, timeColumns: number, countsHours = false): string => {
+const timeOf = ({ kind, atUs, end, text }: StoryLine, timeColumns: number, countsHours = false): string => {
   if (kind === 'aside') return ' '.repeat(timeColumns)
   const format = countsHours ? formatWholeHours : formatUsSpan
-  return ' '.repeat(Math.max(0, timeColumns - format(atUs).length)) + format(atUs, end?.atUs)
+  // "10.16 6 buyers" would read as one number.
+  const colon = kind !== 'finding' && /^\d/.test(text) ? ':' : ''
+  return ' '.repeat(Math.max(0, timeColumns - format(atUs).length)) + format(atUs, end?.atUs) + colon
 }
 
 const wrapSentence = (storyLine: StoryLine, timeColumns: number, width: number, style?: Style): Line[] => {

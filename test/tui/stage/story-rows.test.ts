@@ -30,3 +30,8 @@ test('a command without an event is the current line as soon as it is issued', (
 test.each(['up', 'left'])('%s steps back from a command without an event', key => {
   expect(currentRowOf(afterDrop().play().press(key))).toContain('Alice gets an OK')
 })
+
+test('a count does not run on from the time', () => {
+  const trial = new Trial(bundledCourse).openPage('checkout/repaired', 'take-a-repair-away').press('enter').play()
+  expect(trial.rows.join('\n')).toMatch(/\d Dave gets a ticket *\n.*\d: 6 buyers get a ticket/)
+})
