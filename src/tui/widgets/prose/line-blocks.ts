@@ -11,7 +11,9 @@ export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
 export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] =>
   blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
 
-export const countUsedRows = (lines: LineBlock): number => 1 + lines.findLastIndex(row => plainText(row).trim() !== '')
+/** The bare lifelines at the foot of a diagram do not count. */
+export const countUsedRows = (lines: LineBlock): number =>
+  1 + lines.findLastIndex(row => /[^\s\u2502|]/.test(plainText(row)))
 
 /** Adds blank rows, or cuts off the last ones, to make exactly `rows`. */
 export const padded = (lines: LineBlock, rows: number): LineBlock =>

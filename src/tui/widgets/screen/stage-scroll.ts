@@ -1,6 +1,6 @@
 // A picture that is taller than its pane scrolls with the keys that page through the words.
 
-import type { Line } from '../../terminal/line.ts'
+import { blankLine, type Line, plainText } from '../../terminal/line.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
 import { MARK_ROWS, mark } from './page-marks.ts'
 import type { ScrolledStage } from './paged-text.ts'
@@ -24,13 +24,20 @@ export const scrollAfter = (stage: ScrolledStage, scroll: StageScroll | undefine
 export const isScrolledToEnd = (stage: ScrolledStage, scroll: StageScroll | undefined): boolean =>
   scrolledTopOf(stage, scroll) === lastTopOf(stage.height, stage.rows)
 
+/** A panel's heading, or an axis above its numbers. */
+const needsNextRow = (row: Line): boolean =>
+  /^[\p{L}\d][^\u2502|]* [\u2500-]{3,}( |$)|^ *\u252c\u2500/u.test(plainText(row))
+
 export const stageInView = (lines: readonly Line[], rows: number, scrolledRows: number): readonly Line[] => {
   const height = countUsedRows(lines)
   if (height <= rows) return lines.slice(0, rows)
   const lastTop = lastTopOf(height, rows)
   const top = Math.min(scrolledRows, lastTop)
+  const shown = lines.slice(top, top + rows - MARK_ROWS)
+  // The last row can wait only if the next page down shows it.
+  const waits = top < lastTop && top + shown.length > lastTop && needsNextRow(shown.at(-1) ?? blankLine)
   return [
-    ...lines.slice(top, top + rows - MARK_ROWS),
+    ...(waits ? shown.with(-1, blankLine) : shown),
     top < lastTop ? mark('↓', 'page down', 'for the rest') : mark('↑', 'page up', 'for the top'),
   ]
 }
