@@ -83,6 +83,18 @@ describe('a machine that the learner operates', () => {
     )
   })
 
+  it('does not set the ends of two different lists of choices above "you did the same"', () => {
+    const page = new Trial(bundledCourse, WIDE).openPage('fallacies/secure', 'be-the-bank')
+    const screen = screenOf(played(page, '2 4 1 5 enter 5 enter'))
+    expect(screen).toContain('All that you saw in case 3, you also saw in case 1, so you did the same.')
+    expect(screen).not.toMatch(/last (choices|●|↻)/)
+  })
+
+  it('gives up unused lifelines before the gaps between paragraphs', () => {
+    const page = new Trial(bundledCourse, { columns: 120, rows: 40 }).openPage('scaling/caching', 'leases')
+    expect(screenOf(played(page, '2 enter 3 enter'))).toMatch(/stores it +│ *\n *\n +✓ The next read is a hit/)
+  })
+
   it('wraps a choice that is wider than its column', () => {
     const lab = WORKER_LAB.replace(
       'send it with a key',
@@ -153,7 +165,7 @@ describe('a machine that the learner operates', () => {
     const trial = played(openWorded(WIDE), '1 enter')
     expect(screenOf(trial)).toMatch(/Case 1: no crash +Case 2: a crash after one step/)
     expect(screenOf(trial)).toMatch(/✓ One email ━+ +✗ Two emails ━/)
-    expect(screenOf(trial)).toMatch(/You saw +message: hello · done: nothing\n +You did +send the email/)
+    expect(screenOf(trial)).toMatch(/message {6}hello *\n +done {9}nothing *\n +your choice {2}send the email/)
     expect(screenOf(trial)).not.toContain('↑↓')
     expect(screenOf(trial.press('t'))).toContain('Tip: What can a crash come between?')
     expect(screenOf(played(openWorded({ columns: 119, rows: 36 }), '1 enter'))).not.toContain('One email')

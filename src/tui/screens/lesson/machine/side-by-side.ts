@@ -22,7 +22,7 @@ import {
   type Words,
   wrapped,
 } from '../../../widgets/prose/forms.ts'
-import { countUsedRows, padded } from '../../../widgets/prose/line-blocks.ts'
+import { countUsedRows } from '../../../widgets/prose/line-blocks.ts'
 import { textLine } from '../../../widgets/prose/prose-lines.ts'
 import { bodyColumnsOf, type Layout, layoutOf, type Viewport } from '../../../widgets/screen/layout.ts'
 import type { LessonState } from '../lesson-state.ts'
@@ -42,7 +42,7 @@ import {
   resultRow,
   stripOfCases,
 } from './case-lines.ts'
-import { knowledgeLine, stepWords } from './step-lines.ts'
+import { decisionWords, stepWords } from './step-lines.ts'
 
 const MIN_COLUMNS = 120
 const GAP_COLUMNS = 6
@@ -84,25 +84,20 @@ const picturesSideBySide = (pair: readonly TriedCase[], stage: PageStage, layout
   const ideal = Math.min(MAX_PICTURE_ROWS, Math.max(...pictures.map(one => one.ideal)))
   const parts = pictures.map(
     ({ panels }): Words =>
-      ({ columns, rows, theme }) => {
-        if (rows <= 0) return padded([], min)
-        const lines = drawPanelStack(panels, columns, Math.max(min, Math.min(ideal, rows)), theme)
-        return lines.slice(0, countUsedRows(lines))
-      },
+      ({ columns, rows, theme }) =>
+        drawPanelStack(panels, columns, Math.max(min, Math.min(ideal, rows)), theme),
   )
-  return level(parts, layout.stageColumns)
+  return room => {
+    const lines = fitWords(level(parts, layout.stageColumns), room, room.theme)
+    return lines.slice(0, countUsedRows(lines))
+  }
 }
 
 const sharedViewOf = (visit: JudgedVisit, theme: Theme): Words => {
   const { twin, outcome } = visit
   if (twin === null || twin.shares === 'some' || outcome === 'dilemma-found') return null
   const sentence = sameViewWords(visit, true, theme)
-  if (twin.decision === null) return sentence
-  const saw = wrapped(knowledgeLine(twin.decision.situation, theme), line('  You saw  ', 'dim'))
-  return oneOf(
-    stacked(sentence, saw, wrapped(line(twin.decision.label, 'strong'), line('  You did  ', 'dim'))),
-    sentence,
-  )
+  return stacked(sentence, twin.decision && oneOf(decisionWords(twin.decision), null))
 }
 
 const headingsOf = (visit: JudgedVisit, pair: readonly TriedCase[]): readonly Words[] =>
@@ -114,11 +109,21 @@ const headingsOf = (visit: JudgedVisit, pair: readonly TriedCase[]): readonly Wo
   )
 
 /** A dilemma's two sides each have a reason. Otherwise the steps are worth their rows only if there are several. */
-const detailsOf = ({ outcome }: JudgedVisit, pair: readonly TriedCase[]): readonly Words[] => {
+const detailsOf = ({ outcome, twin }: JudgedVisit, pair: readonly TriedCase[], width: number): Words => {
   if (outcome === 'dilemma-found')
-    return pair.map(({ trial, caseIndex }) => oneOf(wrapped(textLine(verdictOnCase(trial, caseIndex).text)), null))
+    return level(
+      pair.map(({ trial, caseIndex }) => oneOf(wrapped(textLine(verdictOnCase(trial, caseIndex).text)), null)),
+      width,
+    )
   const steps = pair.map(({ trial, caseIndex }) => toldStepsOf(trial, caseIndex))
-  return steps.map((told, index) => steps.some(({ length }) => length > 1) && stepWords(told, pair[index]!.caseIndex))
+  if (steps.every(({ length }) => length <= 1)) return null
+  // One case has choices that the other lacks, so the ends of the lists alone would deny "you did the same".
+  const keepsChoices = twin?.shares === 'own'
+  const lists = level(
+    steps.map((told, index) => stepWords(told, pair[index]!.caseIndex, keepsChoices)),
+    width,
+  )
+  return keepsChoices ? oneOf(lists, null) : lists
 }
 
 const bannerOf = ({ outcome, trial }: JudgedVisit): Words => {
@@ -159,7 +164,7 @@ const drawSideBySide = (state: LessonState, size: Viewport, theme: Theme): reado
         pair.map(one => resultRow(resultOfCase(one))),
         width,
       ),
-      level(detailsOf(visit, pair), width),
+      detailsOf(visit, pair, width),
     ),
     sharedViewOf(visit, theme),
     narrow(messageWords(message)),

@@ -1,7 +1,7 @@
 // What the learner has done in a case, and what their machine knows.
 
 import type { Situation } from '../../../../engine/lab/run/situation.ts'
-import type { ToldStep } from '../../../../engine/player/machine/steps.ts'
+import type { ToldStep, Twin } from '../../../../engine/player/machine/steps.ts'
 import type { Trial } from '../../../../engine/player/tasks/trial.ts'
 import { drawPanelHeading } from '../../../stage/story-rows.ts'
 import { type Line, line, lineWidth, truncateLine } from '../../../terminal/line.ts'
@@ -31,7 +31,7 @@ export const labelOfStep = (step: ToldStep): string => {
 const noteOn = (step: ToldStep, caseIndex: number): string | null => {
   if (step.kind === 'forced') return 'no other choice'
   if (step.kind !== 'repeated') return null
-  return step.fromCase === caseIndex ? 'as before' : `as in case\u00a0${step.fromCase + 1}`
+  return step.fromCase === caseIndex ? 'as before' : `as in case ${step.fromCase + 1}`
 }
 
 const rowOfStep = (step: ToldStep, note: string | null, { glyph }: Theme): Line => {
@@ -51,8 +51,8 @@ const ownSteps = (steps: readonly ToldStep[], caseIndex: number): readonly ToldS
   }, [])
 }
 
-/** One step a row. If those are too many, the forced ones give way, and then the earliest. */
-export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words => {
+/** One step a row. If those are too many, the forced ones give way, and then the earliest, unless `keepsChoices`. */
+export const stepWords = (steps: readonly ToldStep[], caseIndex: number, keepsChoices = false): Words => {
   if (steps.length === 0) return null
   const spoken = steps.map(step => [labelOfStep(step), noteOn(step, caseIndex) ?? []].flat().join(', '))
   return aloud(`Your steps: ${spoken.join('; ')}.`, ({ columns, theme }) => {
@@ -72,7 +72,8 @@ export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words 
         ...shown.map(rowOf).map(row => wrapped(row.slice(1), [...line('  '), row[0]!])),
       )
     }
-    const all = [...line('you', 'dim'), ...steps.flatMap(step => [...line(' '), ...rowOf(step)])]
+    const inRow = steps.flatMap(step => [...line(' '), ...rowOf(step)])
+    const all = steps[0]!.kind === 'crash' ? inRow.slice(1) : [...line('you', 'dim'), ...inRow]
     if (lineWidth(all) <= columns) return oneOf(listOf('your steps', steps), [all])
     const own = ownSteps(steps, caseIndex)
     const noun = own.some(({ kind }) => kind === 'forced') ? 'steps' : 'choices'
@@ -81,28 +82,30 @@ export const stepWords = (steps: readonly ToldStep[], caseIndex: number): Words 
       [[...line('last ', 'dim'), ...rowOf(latest)], rowOf(latest)].find(row => lineWidth(row) <= columns) ??
       truncateLine(rowOfStep({ ...latest, times: 1 }, null, theme), columns, theme)
     const shorter = own.map((_, first) => listOf(first === 0 ? `your ${noun}` : `your last ${noun}`, own.slice(first)))
-    return oneOf(listOf('your steps', steps), ...shorter, [last])
+    return oneOf(listOf('your steps', steps), ...(keepsChoices ? shorter.slice(0, 1) : [...shorter, [last]]))
   })
 }
 
 const describeRows = ({ rows }: Situation): string =>
   rows.map(({ heading: name, text }) => sanitizeLine(`${name}: ${text}`)).join('; ')
 
+const namedRow = (name: string, text: Line, nameColumns: number): Words =>
+  wrapped(text, line(`  ${name}${' '.repeat(nameColumns + 2 - stringWidth(name))}`, 'dim'))
+
 /** The machine's own view. What has changed since `before` stands out. */
 export const knowledgeWords = ({ goal }: Trial, situation: Situation, before: Situation | null): Words => {
   const nameColumns = Math.max(...goal.machine.knows.map(({ heading: name }) => stringWidth(sanitizeLine(name))))
   const rows = situation.rows.map(({ heading: name, text }) => {
     const isNew = before !== null && !before.rows.some(row => row.heading === name && row.text === text)
-    const prefix = line(`  ${sanitizeLine(name)}`, 'dim')
-    const gap = line(' '.repeat(nameColumns + 4 - lineWidth(prefix)))
-    return wrapped(textLine(text, isNew ? 'accent' : 'strong'), [...prefix, ...gap])
+    return namedRow(sanitizeLine(name), textLine(text, isNew ? 'accent' : 'strong'), nameColumns)
   })
   return aloud(`What you know: ${describeRows(situation)}.`, stacked(heading('what you know'), ...rows))
 }
 
-/** The same rows as one paragraph. */
-export const knowledgeLine = ({ rows }: Situation, { glyph }: Theme): Line =>
-  rows.flatMap(({ heading: name, text }, index) => [
-    ...line(`${index ? ` ${glyph.dot} ` : ''}${sanitizeLine(name)}: `, 'dim'),
-    ...textLine(text, 'strong'),
-  ])
+/** The same rows, and under them what the learner chose. */
+export const decisionWords = ({ situation, label }: NonNullable<Twin['decision']>): Words => {
+  const rows = [...situation.rows, { heading: 'your choice', text: label }]
+  const names = rows.map(({ heading: name }) => sanitizeLine(name))
+  const nameColumns = Math.max(...names.map(name => stringWidth(name)))
+  return stacked(...rows.map(({ text }, index) => namedRow(names[index]!, textLine(text, 'strong'), nameColumns)))
+}
