@@ -3,6 +3,8 @@ import { stepWords } from '../../../../src/tui/screens/lesson/checklist.ts'
 import { plainText } from '../../../../src/tui/terminal/line.ts'
 import { PLAIN_THEME } from '../../../../src/tui/terminal/theme.ts'
 import { fitWords } from '../../../../src/tui/widgets/prose/forms.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
 
 it.each([
   [{ description: 'no order fails', denies: true }, '3', 'no order fails (now 3)'],
@@ -22,4 +24,14 @@ it.each([
   const step = { description: 'failed requests', progressTemplate: '{fail}', progressText: '0', holds: true }
   const rows = fitWords(stepWords([], step, true), { columns, rows: 9 }, PLAIN_THEME)
   expect(rows.map(row => plainText(row).trim())).toEqual([expected])
+})
+
+it("a puzzle's steps have no holes between them", () => {
+  const { rows } = new Trial(bundledCourse).openPage('challenges/releasing-safely', 'your-turn')
+  const first = rows.findIndex(row => row.includes('(day 1)'))
+  expect(rows.slice(first, first + 3).map(row => /\(day \d\)/.exec(row)?.[0])).toEqual([
+    '(day 1)',
+    '(day 2)',
+    '(day 3)',
+  ])
 })

@@ -5,6 +5,7 @@ import { countPuzzleMoves } from '../../../../engine/player/tasks/puzzle.ts'
 import { type Line, line, lineWidth } from '../../../terminal/line.ts'
 import type { Theme } from '../../../terminal/theme.ts'
 import {
+  fitWords,
   leavingRows,
   oneOf,
   paragraphs,
@@ -73,6 +74,12 @@ const conditionWords = (part: GoalPart, { task, run }: PuzzleState, isTight: boo
   return stepWith(conditionMark(isUndecided(part, task) ? undefined : true, theme))
 }
 
+/** Only the steps of one day have their numbers at a time, so the rows kept for the others would be holes. */
+const withBlankRowsLast =
+  (words: Words): Words =>
+  room =>
+    fitWords(words, room, room.theme).toSorted((a, b) => Number(lineWidth(a) === 0) - Number(lineWidth(b) === 0))
+
 /** The screen calls a test scenario a "day". */
 export const holdPuzzleWords = (state: PuzzleState, isTight: boolean, theme: Theme): Words => {
   const { task } = state
@@ -84,7 +91,7 @@ export const holdPuzzleWords = (state: PuzzleState, isTight: boolean, theme: The
   const mark = conditionMark(fewestMoves === null || hasFailed ? undefined : true, theme)
   return stacked(
     headline(mark, puzzle.description),
-    ...puzzle.parts.map(part => conditionWords(part, state, isTight, theme)),
+    withBlankRowsLast(stacked(...puzzle.parts.map(part => conditionWords(part, state, isTight, theme)))),
     [line(hasUndecidedStep ? 'each day runs until it fails:' : 'one test run for each day:', 'dim')],
     ...puzzle.scenarios.map(({ description }, index) =>
       wrapped(line(description, scenarioResults.length > 0 && index === scenarioIndex ? 'strong' : 'plain'), [
