@@ -41,7 +41,7 @@ const valuesWithOneUnit = (knob: Knob, settings: KnobSettings): Line | undefined
   return [...valuesOf({ ...knob, values }, settings), ...line(` ${sanitizeLine(unit)}`)]
 }
 
-/** `letter` stands before the label, and may be blank or empty. */
+/** `letter` stands before the label, and may be blank or empty. A tight row pads only to `minLabelColumns`. */
 const knobRow = (
   knob: Knob,
   letter: string,
@@ -49,6 +49,7 @@ const knobRow = (
   labelColumns: number,
   columns: number,
   theme: Theme,
+  minLabelColumns = 0,
 ): Line => {
   const label = sanitizeLine(knob.label)
   const current = sanitizeLine(knob.values.find(({ name }) => name === settings[knob.name])?.label ?? '')
@@ -65,14 +66,20 @@ const knobRow = (
   const only: Line = [...line('‹ ', 'dim'), ...line(current, 'selected'), ...line(' ›', 'dim')]
   const longest = 4 + Math.max(...knob.values.map(value => stringWidth(value.label)))
   const fitting = [valuesOf(inShownOrder(knob), settings), valuesWithOneUnit(inShownOrder(knob), settings)]
-    .flatMap(all => (all ? [labelColumns, 0].map(padding => [...start(padding), ...all]) : []))
+    .flatMap(all => (all ? [labelColumns, minLabelColumns].map(padding => [...start(padding), ...all]) : []))
     .find(row => lineWidth(row) <= columns)
   if (fitting !== undefined) return fitting
   return truncateLine(
-    [...start(letter.length + labelColumns + 1 + longest <= columns ? labelColumns : 0), ...only],
+    [...start(letter.length + labelColumns + 1 + longest <= columns ? labelColumns : minLabelColumns), ...only],
     columns,
     theme,
   )
+}
+
+/** Switches with the same values line up, and so take the same form. */
+const labelColumnsAmongAlike = (knob: Knob, switches: readonly Knob[]): number => {
+  const labelsOf = ({ values }: Knob): string => `${values.map(({ label }) => label)}`
+  return Math.max(...switches.filter(one => labelsOf(one) === labelsOf(knob)).map(({ label }) => stringWidth(label)))
 }
 
 /** A switch that a repair has overridden tells only how the run began. */
@@ -136,7 +143,15 @@ export const drawControls = (
   return [
     ...controls.switches.map((knob, index) => [
       ...cursorMargin(index === chosenRow, theme),
-      ...knobRow(withLabelInRun(knob, session), indent, settings, labelColumns, width, theme),
+      ...knobRow(
+        withLabelInRun(knob, session),
+        indent,
+        settings,
+        labelColumns,
+        width,
+        theme,
+        labelColumnsAmongAlike(knob, controls.switches),
+      ),
     ]),
     ...[...shownMoves, ...packRows(faults, width)].map(row => [...cursorMargin(false, theme), ...row]),
   ]

@@ -33,3 +33,19 @@ it('the tries keep their headings whole', () => {
 it('a step that holds keeps its number beside a verdict', () => {
   expect(screenAfter('onward/game-day', 'plan-for-failure', 'm')).toContain('✓ failed requests: 0')
 })
+
+it('a path keeps its latest arrows, which the verdict is about', () => {
+  const lost = screenAfter('scaling/caching', 'delete-the-entry', '2', '3')
+  expect(lost).toContain('stale hit')
+  expect(lost).not.toMatch(/miss|page down/)
+  expect(screenAfter('scaling/caching', 'delete-the-entry', '2', '1', 'enter')).toMatch(/\$12 ─+┤ stores it/)
+})
+
+it('a crash as the only step says "you" once', () => {
+  expect(screenAfter('failures/crash', 'copy-first')).toMatch(/ {2}† you crash, and lose your memory/)
+})
+
+it('switches with the same values take the same form', () => {
+  const screen = screenAfter('checkout/repaired', 'the-big-sale', 's', 's', 'o', 'o')
+  expect(screen).toMatch(/stock {4}‹ try next ›.*\n.*payments ‹ try next ›/)
+})
