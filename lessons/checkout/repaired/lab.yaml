@@ -221,7 +221,7 @@ goals:
       - say: all 20 get a ticket
         when: ended and measure ok of bob,carol,alice,dave,buyers = 20
         now: "{ok of bob,carol,alice,dave,buyers}"
-        column: sold
+        column: tickets
         total: "20"
         because:
           - { when: knob stock=stop, text: "Stock 1 never answered again, and nobody asked stock 2." }
@@ -231,7 +231,7 @@ goals:
         # Every order asks payments first, and no request is lost. So each charge of the backup is a second one.
         when: ended and measure applied of backup = 0 and not see duplicate-applied
         now: "{applied of backup}"
-        column: overpaid
+        column: paid twice
         denies: true
         because: Payments was silent, but it took the money. The backup had never seen those keys, so it took it again.
     tips:

@@ -188,8 +188,9 @@ it('a row of tries that is wider than its pane ends in an ellipsis', () => {
 
 it.each([
   [43, /tickets +paid twice$/],
-  [39, /tickets +paid twi…$/],
-])('in %i columns, a heading of the tries is whole, or shows that it is cut', (columns, expected) => {
+  [39, /tickets +paid twice$/],
+  [30, / tickets$/],
+])('in %i columns, a heading of the tries is whole, or its column is left out', (columns, expected) => {
   const values = [{ name: 'a', label: 'ask again' }]
   const switches = ['j', 'k'].map(name => ({ name, label: name, values }))
   const theme = createTheme({ colour: false, unicode: true, screenReader: false })
