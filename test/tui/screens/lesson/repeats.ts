@@ -35,7 +35,14 @@ export const miscounted = run => {
   }
   return [
     ...overcounted.map(({ template, times }) => `${times} are too many: ${template}`),
-    ...spans.filter(line => !drawn(line).includes(`${seconds(line.atUs)}–${seconds(line.end.atUs)} `)).map(drawn),
+    ...spans
+      .filter(
+        line =>
+          !drawn(line)
+            .split(/:? /)
+            .includes(`${seconds(line.atUs)}–${seconds(line.end.atUs)}`),
+      )
+      .map(drawn),
     // Going back simulates the run again, so one line has to do.
     ...spans.slice(-1).flatMap(line => (countsAhead(line) ? `counted before it happened: ${line.text}` : [])),
   ]
