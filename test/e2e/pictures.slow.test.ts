@@ -13,7 +13,7 @@ it('the README and the guides show the pictures that have a script, the experime
   expect(shown.toSorted()).toEqual(Object.keys(PICTURE_SCRIPTS).toSorted())
 })
 
-const filmedAgain = Object.entries(PICTURE_SCRIPTS).filter(([file]) => sweepsAreWhole || file === 'docs/experiment.svg')
+const filmedAgain = Object.entries(PICTURE_SCRIPTS).filter(([file]) => sweepsAreWhole || file !== 'docs/exercise.svg')
 
 it.each(filmedAgain)('%s has the screens that its script reaches today', async (file, script) => {
   skipWithout('a POSIX terminal')
