@@ -17,7 +17,7 @@ it('a count gives the span of what it counts, and shrinks with each step back', 
   for (let steps = 0; steps < 12; steps++, trial.press('left')) {
     const failed = failedRequests(trial)
     const [first, last] = [failed[0], failed.at(-1)].map(({ returnedUs }) => (returnedUs / 1e6).toFixed(2))
-    expect(currentLine(trial)).toBe(`${first}–${last} ${failed.length} requests fail`)
+    expect(currentLine(trial)).toBe(`${first}–${last}: ${failed.length} requests fail`)
     counts.add(failed.length)
   }
   expect(counts.size).toBeGreaterThan(3)
