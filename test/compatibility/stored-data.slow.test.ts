@@ -35,10 +35,12 @@ describe('a stored run code gives the same history', () => {
       expect.soft(await digestOf(code), `${release} ${code}`).toBe(digest)
   })
 
-  it.each(samplesOf('first-run-codes').filter(([, , digest]) => digest !== null))(
-    'from the first preview: %s',
-    async (code, _release, digest) => expect(await digestOf(code)).toBe(digest),
-  )
+  it.each(
+    sample(
+      samplesOf('first-run-codes').filter(([, , digest]) => digest !== null),
+      4,
+    ),
+  )('from the first preview: %s', async (code, _release, digest) => expect(await digestOf(code)).toBe(digest))
 
   it.each(['cap/cp-or-ap', 'quorum', 'atlas/mongodb'])('on the command line, for %s', name => {
     const [code, release, digest] = runsOf(name)[1]

@@ -12,9 +12,11 @@ import { goalIdsInUse } from '../../src/course/content/lesson/tasks-in-use.ts'
 import { isFullWidthPage } from '../../src/course/content/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/content/questions/misconceptions.ts'
 import { pressedLettersOf } from '../../src/engine/lab/definition/screen-letter.ts'
+import { hasMachine } from '../../src/engine/lab/definition/tasks.ts'
 import { puzzleErrors } from '../../src/engine/player/tasks/check-puzzle.ts'
 import { goalErrors } from '../../src/engine/player/tasks/goal.ts'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/engine/player/tasks/lab-evaluator.ts'
+import { choicesIn, reachGoal, startTrial, trialsAfterChoices } from '../../src/engine/player/tasks/trial.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { sampled } from '../support/course-sample.ts'
 import { sample, sweepSize } from '../support/sample.ts'
@@ -93,16 +95,20 @@ it.each(proved)('$name is complete, and its runs prove it', part => {
 
 const others = lessonsAndChapters(bundledCourse.index).filter(({ id }) => !proved.some(({ name }) => name === id))
 
-// The test above includes this one. The build has loaded the lesson, and proved the claims that its text quotes.
+// The test above includes this one. The build has proved the claims that the lesson quotes, and its machines' verdicts.
 it.each(others)('$id is complete, and its solutions win', ({ id }) => {
   const lesson = bundledCourse.lesson(id)
   const lab = resolveLabWithBuiltIns(lesson.lab)
   const offeredKeys = puzzlePageOf(lesson.pages)?.offeredKeys
   const errors = [
-    ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
+    ...lab.goals.flatMap(goal => (hasMachine(goal) ? [] : goalErrors(lab, goal))),
     ...(lesson.puzzle ? puzzleErrors(resolveLabWithBuiltIns(lesson.puzzle), offeredKeys) : []),
   ]
   expect(errors.map(({ message }) => message)).toEqual([])
+  for (const goal of lab.goals.filter(hasMachine)) {
+    const wins = attempt => reachGoal(goal, trialsAfterChoices(startTrial(lab, goal), choicesIn(attempt)))
+    expect([goal.solution, ...goal.wrongAttempts].filter(wins), goal.id).toEqual([goal.solution])
+  }
   expect(missing(lesson)).toEqual([])
 })
 

@@ -1,10 +1,12 @@
 // The transcripts are for reading: `-u` rewrites them, and the diff shows what a change does to causes and stories.
+
 import { expect, it } from 'vitest'
 import { formatDay } from '../../src/cli/commands/design/check-design.ts'
 import { explainDay } from '../../src/design/explaining/explain-day.ts'
 import { judgeAimedFaults, judgeDay, SEEDS } from '../../src/design/judge-design.ts'
 import { runToCompletion } from '../../src/engine/kernel/sliced.ts'
 import { readSample, released } from '../compatibility/samples.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { PINNED_WEEKS } from './pinned-weeks.ts'
 
 const sample = Object.fromEntries(readSample(released('f0ce26d7'), 'failed-days'))
@@ -25,7 +27,7 @@ const transcriptOf = ({ name, design, demands, results }) => [
   '',
 ]
 
-it.each(Object.entries(PINNED_WEEKS))(
+it.each(Object.entries(PINNED_WEEKS).filter(([kind]) => sweepsAreWhole || kind === 'briefs'))(
   'the weeks of %s keep their verdicts, causes and stories',
   async (kind, weeksOf) => {
     const weeks = weeksOf().map(week => ({ ...week, results: judgeWeek(week) }))

@@ -4,6 +4,7 @@ import { readExercise } from '../../src/course/content/exercises/read-exercise.t
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { DEFAULT_JUDGE_SEED } from '../../src/exercise/judge/verdict.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 
 /** The last run of a solution in the exercise's folder, after one edit. */
 const runBigDay = (path, old, replacement) => {
@@ -32,7 +33,7 @@ it.each([
   expect([...(await runBigDay(path, old, replacement)).breaches.keys()]).toContain(rule)
 })
 
-it('the big day still gives a verdict on an app that hammers the mailer', async () => {
+it.runIf(sweepsAreWhole)('the big day still gives a verdict on an app that hammers the mailer', async () => {
   const { breaches } = await runBigDay('rate-limit/starter', 'sleep(200)', 'sleep(1)')
   expect([...breaches.keys()]).toEqual(['polite'])
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseMeasureExpression } from '../../../src/engine/lab/language/measure-expression.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 import { describeFaultGoals, gaveUp, opsOf } from './fault-goals.ts'
 import { attacksOn, choices, keysOf, openPage, pressed, runAtRest, taken } from './random-attacks.ts'
 
@@ -41,7 +42,7 @@ describe('whatever the learner breaks', () => {
     expect(items).toBeGreaterThan(0)
   })
 
-  it('the finished shop charges no order twice, and none without its seat', () => {
+  it.runIf(sweepsAreWhole)('the finished shop charges no order twice, and none without its seat', () => {
     const opening = openPage('shop/last-test', 'your-turn-to-attack')
     let charges = 0
     for (const walk of attacksOn(opening, { whole: 40, sampled: 1 }, 4)) {

@@ -12,6 +12,7 @@ import { freeMinutesOf, reserveMinutesOf } from '../../../src/course/workshop/sc
 import { lessonInForm } from '../../../src/course/workshop/selection.ts'
 import { WORDS_ALOUD_PER_MINUTE, WORKSHOP_PLANNING_MINUTES } from '../../../src/course/workshop/times.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../support/sample.ts'
 import { courseWithoutStories } from '../../support/without-stories.ts'
 
 const isShortened = (lesson?: Lesson): boolean => lesson?.isExcerpt === true
@@ -171,7 +172,7 @@ it.each(Object.entries(HANDED_OUT))('the plans of %s keep their lessons', (id, a
   }
 })
 
-it('only exercises for which a core has been written follow a shortened lesson', () => {
+it.runIf(sweepsAreWhole)('only exercises for which a core has been written follow a shortened lesson', () => {
   // A lesson may be shortened in only a narrow range of lengths.
   const lengths = [...LENGTHS, ...Array.from({ length: 60 }, (_, at) => 30 + at)]
   const afterCores = index.tracks.flatMap(({ id }) =>

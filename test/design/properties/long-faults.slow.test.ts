@@ -140,7 +140,7 @@ const hasLimit = file =>
 it('scaling the limits of a design never turns a bound into an unconditional pass', () => {
   const seeds = Array.from({ length: 1000 }, (_, index) => index + 1)
     .filter(seed => hasLimit(generateDesign(seed)) && JSON.stringify(generateDesign(seed).requests).length < 220)
-    .slice(0, sweepSize({ whole: 24, sampled: 4 }))
+    .slice(0, sweepSize({ whole: 24, sampled: 2 }))
   let bounded = 0
   for (const seed of seeds) {
     const [file, { pick }] = [generateDesign(seed), diceOf(seed, 'factors')]

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { judgeAimedFaults } from '../../../src/design/judge-design.ts'
 import { runToCompletion } from '../../../src/engine/kernel/sliced.ts'
-import { sweepSize } from '../../support/sample.ts'
+import { sweepSize, sweepsAreWhole } from '../../support/sample.ts'
 import { open } from './review.ts'
 import { causesOn, smallDesign } from './small-design.ts'
 import { retimed } from './variants.ts'
@@ -45,13 +45,15 @@ describe.each([
   ],
   ['two writes in a request', `${ORDER}, ${ENTRY}`, 'every: entry, has: order', 'phones: { retries: 2 }'],
   ['two writes in a job', `${QUEUE}, ${ORDER}, ${ENTRY}`, 'every: entry, has: order', 'phones: { retries: 0 }'],
-])('%s', (_, steps, rule, changes) => {
+])('%s', (name, steps, rule, changes) => {
   it.each(['count: 1', 'count: 2, replication: asynchronous'])('breaks its promise at any timing with %s', db =>
     expect(seedsThatPass(steps, rule, `${changes}, db: { ${db} }`)).toEqual([]),
   )
 
-  it('keeps its promise at any timing if no write can be lost', () =>
-    expect(seedsThatPass(steps, rule, `${changes}, db: { count: 2, replication: synchronous }`)).toEqual(SEEDS))
+  // A design that keeps its promise takes every run, and in a job there are many more.
+  it.runIf(sweepsAreWhole || !name.includes('job'))('keeps its promise at any timing if no write can be lost', () =>
+    expect(seedsThatPass(steps, rule, `${changes}, db: { count: 2, replication: synchronous }`)).toEqual(SEEDS),
+  )
 })
 
 it.each([

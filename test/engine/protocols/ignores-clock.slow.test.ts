@@ -24,7 +24,7 @@ type Setup = { lab: Lab; settings: { readonly [knob: string]: string }; protocol
 /** On the stopped clock nothing ever expires, and on the fast clock everything expires at once. */
 const WRONG_CLOCKS: readonly Clock[] = [() => 0, nowUs => nowUs * 10_000]
 
-const MAX_SETUPS = sweepSize({ whole: 5, sampled: 2 })
+const MAX_SETUPS = sweepSize({ whole: 5, sampled: 1 })
 
 const setupOf = (lab: Lab, settings: Setup['settings']): Setup => {
   const { nodes } = runLab(lab, { commands: [], settings, untilUs: 0 }).spec

@@ -109,7 +109,7 @@ describe('a flood of messages', () => {
     expect(['committed', 'complete']).toContain(verdict.replays[0].rule)
   })
 
-  it('fails the solution if no rule is broken', async () => {
+  it.runIf(sweepsAreWhole)('fails the solution if no rule is broken', async () => {
     const verdict = await verdictOf(runnerOf('raft-kv', ours('fast', [FLOOD])), 3)
     expect(verdict).toMatchObject({ status: 'failed', broken: { slip: 1 } })
     expect(verdict.codeError.text).toContain('floods')

@@ -165,7 +165,7 @@ const wordsIn = (rows: readonly string[]): readonly string[] => [
 ]
 
 describe.each(Object.keys(SCREENS))('%s', name => {
-  it.each(['80x24', ...sample(['100x14', '60x18', '79x30', '80x23', '120x40', '200x50'], 2, name)])(
+  it.each(['80x24', ...sample(['100x14', '60x18', '79x30', '80x23', '120x40', '200x50'], 1, name)])(
     'fits into %s',
     text => {
       const [columns = 80, rows = 24] = text.split('x').map(Number)

@@ -8,6 +8,7 @@ import { updateApp } from '../../../src/tui/app/update.ts'
 import { labItemsOf } from '../../../src/tui/screens/sandbox/menus.ts'
 import { footerOf } from '../../../src/tui/widgets/screen/bound-keys.ts'
 import { sample } from '../../support/sample.ts'
+import { misplacedKeysOf } from './key-places.ts'
 import { openState, SCREEN_STATES } from './screen-states.ts'
 import { menuMessagesAfter, screenText } from './screen-text.ts'
 import { keyMessage } from './trial.ts'
@@ -78,11 +79,14 @@ const idleKeysOf = trial => {
   })
 }
 
-describe.each([
-  [80, 24, Object.keys(SCREEN_STATES)],
-  [60, 18, sample(Object.keys(SCREEN_STATES), 6)],
-])('at %i x %i, every key that the footer or the help shows does something', (columns, rows, names) => {
-  it.each(names)('%s', name => {
-    expect(idleKeysOf(openState(name, { columns, rows }))).toEqual([])
+describe('every key that the footer or the help shows does something', () => {
+  it.each(Object.keys(SCREEN_STATES))('and stands in its place, at 80x24: %s', name => {
+    const trial = openState(name, { columns: 80, rows: 24 })
+    expect(misplacedKeysOf(trial)).toEqual([])
+    expect(idleKeysOf(trial)).toEqual([])
+  })
+
+  it.each(sample(Object.keys(SCREEN_STATES), 6))('at 60x18: %s', name => {
+    expect(idleKeysOf(openState(name, { columns: 60, rows: 18 }))).toEqual([])
   })
 })

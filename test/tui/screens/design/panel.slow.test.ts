@@ -6,6 +6,7 @@ import { captionsOf } from '../../../../src/tui/screens/design/report/report-wor
 import { plainText } from '../../../../src/tui/terminal/line.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { sampled } from '../../../support/course-sample.ts'
+import { sweepsAreWhole } from '../../../support/sample.ts'
 import { Reader } from '../../app/reader.ts'
 import { openRound, stateOf, textOf } from './driver.ts'
 
@@ -60,7 +61,7 @@ it("the board gives a day's own target, and describes the first day that fails",
   expect(board).toContain('far-away fans: Nothing is broken')
 })
 
-it('enter pages through the words after a win', () => {
+it.runIf(sweepsAreWhole)('enter pages through the words after a win', () => {
   const trial = openRound('tickets', 1, '', PANEL).press('right down right space enter')
   expect(trial.readsOn).toBe(true)
   expectEnterToShowWholePage(trial)

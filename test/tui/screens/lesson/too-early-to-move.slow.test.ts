@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../../support/sample.ts'
 import { Trial } from '../../app/trial.ts'
 import { overfull } from './on-screen.ts'
 
@@ -17,7 +18,7 @@ it('a page shows its moves, and asks for one, only once it would take one', () =
   expect(trial.press('a').play().rows.join('\n')).toContain('✓ Sell out')
 })
 
-it('a wrong answer plays on to its harm, and undo brings the question back', () => {
+it.runIf(sweepsAreWhole)('a wrong answer plays on to its harm, and undo brings the question back', () => {
   const trial = openLastTest()
   for (let stop = 0; stop < 5; stop++) trial.press('space').play()
   expect(trial.press('s').play().rows.join('\n')).toContain('✗ Berlin and Sydney chose a')

@@ -4,6 +4,7 @@ import { isPlaying } from '../../../../src/engine/player/playback-state.ts'
 import { openDefaultStartScreen } from '../../../../src/tui/app/default-startup.ts'
 import { bundledCourse as course } from '../../../support/bundled-course.ts'
 import { sampled } from '../../../support/course-sample.ts'
+import { sample } from '../../../support/sample.ts'
 import { shareRuns } from '../../../support/shared-runs.ts'
 import { Trial } from '../../app/trial.ts'
 import { keysIn, makeMoves, pressAtStops } from './keys.ts'
@@ -22,20 +23,23 @@ describe.each(sampled.labs(course.sandboxLabs.map(({ name }) => name)))('the san
     expect(lab.goals.length).toBeLessThanOrEqual(6)
   })
 
-  test.each(lab.goals.map((goal, index) => [goal.id, index, goal]))(
-    'completes %s with the keys of its last tip, all of which are offered on the screen',
-    (id, index, goal) => {
-      const trial = open(name)
-      for (let turns = 0; turns < index; turns++) trial.press('>')
-      expect(trial.words).toContain(goal.description)
-      expect(doneIn(trial)).toEqual([])
-      const keys = keysIn(goal.tips.at(-1))
-      for (const key of keys.filter(({ row }) => !row))
-        expect(trial.rows.join('\n')).toMatch(new RegExp(`(^ | {3})${key} [A-Za-z0-9]`, 'm'))
-      expect(doneIn(pressAtStops(trial, keys)), trial.rows.join('\n')).toEqual([id])
-      expect(trial.words).toContain(goal.successExplanation)
-    },
-  )
+  test.each(
+    sample(
+      lab.goals.map((goal, index) => [goal.id, index, goal]),
+      2,
+      name,
+    ),
+  )('completes %s with the keys of its last tip, all of which are offered on the screen', (id, index, goal) => {
+    const trial = open(name)
+    for (let turns = 0; turns < index; turns++) trial.press('>')
+    expect(trial.words).toContain(goal.description)
+    expect(doneIn(trial)).toEqual([])
+    const keys = keysIn(goal.tips.at(-1))
+    for (const key of keys.filter(({ row }) => !row))
+      expect(trial.rows.join('\n')).toMatch(new RegExp(`(^ | {3})${key} [A-Za-z0-9]`, 'm'))
+    expect(doneIn(pressAtStops(trial, keys)), trial.rows.join('\n')).toEqual([id])
+    expect(trial.words).toContain(goal.successExplanation)
+  })
 })
 
 test('Raft opens with a leader, also after a restart', () => {

@@ -6,6 +6,7 @@ import { lookAhead, stopsUsOf } from '../../../../../src/engine/experiment/rest.
 import { runToCompletion } from '../../../../../src/engine/kernel/sliced.ts'
 import { sectionsOf } from '../../../../../src/tui/screens/lesson/experiment/experiment-words.ts'
 import { bundledCourse } from '../../../../support/bundled-course.ts'
+import { sweepsAreWhole } from '../../../../support/sample.ts'
 import { Trial } from '../../../app/trial.ts'
 import { playToStop } from './transcript.ts'
 
@@ -71,7 +72,7 @@ it('a resumed experiment equals one that is simulated from the start, also aroun
   expect(rewound.atUs).toBeLessThan(request.atUs)
 })
 
-it('so does one in the sandbox, after a switch and with drops', () => {
+it.runIf(sweepsAreWhole)('so does one in the sandbox, after a switch and with drops', () => {
   const trial = playToStop(new Trial(bundledCourse).perform([{ type: 'open-lab', name: 'cap/cp-or-ap' }]))
   const plans = expectSteps(trial, [
     ['w', 'resumes'],

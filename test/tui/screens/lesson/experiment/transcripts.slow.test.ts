@@ -11,7 +11,7 @@ it.each(readdirSync('test/tui/screens/lesson/experiment/golden'))(
   async name => {
     const text = readFileSync(`test/tui/screens/lesson/experiment/golden/${name}`, 'utf8')
     const rewritten = rewriteTranscript(bundledCourse, text, commands =>
-      sample(commands, name === 'rules.txt' ? 8 : 1, name),
+      sample(commands, name === 'rules.txt' ? 5 : 1, name),
     )
     await expect(rewritten).toMatchFileSnapshot(`golden/${name}`)
   },

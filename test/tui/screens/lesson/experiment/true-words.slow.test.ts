@@ -55,7 +55,7 @@ describe('a line of the story', () => {
 
   it('names the very write that a late finding is about', () => {
     let named = 0
-    for (const seed of seedsOf(4)) {
+    for (const seed of seedsOf(2)) {
       const { state } = heal(tinker('onward/game-day what-was-the-damage', 'w', seed)).screen
       const { history, findings } = state.run.session
       const writes = history.filter(op => !isRead(op) && op.invokedUs >= state.scene.baseline.setupEndUs)
@@ -231,7 +231,7 @@ describe('advice', () => {
     const countDrops = ({ commandLog }) =>
       commandLog.filter(({ state, command }) => state === 'done' && command.do.verb === 'message').length
     let followed = 0
-    for (const seed of seedsOf(6)) {
+    for (const seed of seedsOf(3)) {
       const trial = tinker(page, letters, seed)
       const advice = adviceOf(trial.screen.state) ?? ''
       const before = trial.screen.state.run.session
