@@ -69,7 +69,7 @@ test('the footer offers no answer while options are hidden', () => {
 })
 
 test('a tall picture scrolls, and says so', () => {
-  const trial = inPanel().openPage('scaling/caching', 'hits-and-misses')
+  const trial = inPanel().openPage('cap/consistency', 'the-other-way-round')
   const top = textOf(trial)
   expect(top).toContain('page down for the rest')
   expect(textOf(trial.press('pagedown'))).toContain('page up for the top')

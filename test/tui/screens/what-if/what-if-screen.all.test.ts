@@ -115,7 +115,8 @@ describe('a question', () => {
     expect(trial.play().words).toMatch(/Alice pays:? \$60 (→ )?\$30/)
     expect(trial.words).toContain(why)
     expect(text(trial)).toContain('  0.01 The bank takes $30')
-    expect(text(trial)).toMatch(/- +1\.0\d (The bank takes|No answer|◆ Alice paid)/)
+    expect(text(trial)).toMatch(/\+ +1\.00 The shop gives up.*- +1\.02 Alice sees: paid/s)
+    expect(text(trial.press('tab'))).toMatch(/- +1\.0\d (The bank takes|No answer|◆ Alice paid)/)
   })
 
   it('leads to the next with enter, and after the last to the verbs', () => {
