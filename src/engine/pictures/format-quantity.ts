@@ -19,7 +19,7 @@ export const formatQuantity = (value: number, unit: (typeof QUANTITY_UNITS)[numb
     case 'usd':
       return value < 0.01 && value > 0
         ? `$${value.toPrecision(2)}`
-        : `$${value.toFixed(2).replace(/\B(?=(\d{3})+\.)/g, ',')}`
+        : `$${Number(value.toFixed(2)).toLocaleString('en-US', { minimumFractionDigits: 2 })}`
     case 'count':
       return formatRounded(value)
   }

@@ -92,7 +92,6 @@ const machinesByPlace = (part: SystemPart, style: BoxStyle, unicode: boolean): r
     spaced([machinesLine(group, style, unicode), place === undefined ? [] : line(place, 'dim')]),
   )
 
-/** A number stays with its unit. */
 const wrapFact = (fact: string, width: number): readonly Line[] => {
   const text = line(fact)
   return wrapToWidth(text, Math.max(width, longestWordWidth(text))).map(row => line(plainText(row), 'dim'))
