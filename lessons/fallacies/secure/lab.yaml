@@ -378,6 +378,8 @@ goals:
         when: not you shows reads="kiosk=20"
         harm: { text: The attacker takes $900, truth: bank has kiosk=900 }
         because:
+          - when: knob shows=own and not ever (alice shows step=check-name)
+            text: The certificate was real, but you never read whose it was.
           - when: knob shows=own
             text: The attacker owns bank.cdn.example, so his certificate for it is real. Only his DNS said that this was the bank.
           - text: The certificate named the bank, but the attacker had signed it himself.
