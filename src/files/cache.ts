@@ -3,6 +3,7 @@
 import fs from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
+import { crc32 } from 'node:zlib'
 
 const MAX_PARENTS_TO_CREATE = 3
 
@@ -21,18 +22,16 @@ const cacheDirectory = (): string | undefined => {
 const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
   process.platform === 'win32' || (stats.uid === process.getuid?.() && (stats.mode & 0o022) === 0)
 
-/**
- * V8 does not validate a code cache, and one flipped byte crashes the process. So a cache file holds its data twice,
- * and the halves must match. A checksum would slow the start: loading node:zlib takes 3 ms, and its garbage often makes
- * V8 run a full collection, of about 30 ms, before the first frame.
- */
-const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
+const CHECKSUM_BYTES = 4
+
+const checksumOf = (data: Buffer): Buffer => Buffer.from(Uint32Array.of(crc32(data)).buffer)
+
+/** V8 does not validate a code cache, and one flipped byte crashes the process. So a cache file ends in a checksum. */
+const withChecksum = (data: Buffer): Buffer => Buffer.concat([data, checksumOf(data)])
 
 const verifiedData = (file: Buffer): Buffer | undefined => {
-  const half = file.length / 2
-  if (half === 0 || !Number.isInteger(half)) return undefined
-  const data = file.subarray(0, half)
-  return data.equals(file.subarray(half)) ? data : undefined
+  const data = file.subarray(0, -CHECKSUM_BYTES)
+  return data.length > 0 && checksumOf(data).equals(file.subarray(-CHECKSUM_BYTES)) ? data : undefined
 }
 
 /** Undefined if the file is missing or corrupt, or if another user could have written it. */
@@ -85,7 +84,7 @@ export const writeCache = (name: string, computeData: () => Buffer, maxFiles: nu
   try {
     makeDirectory(directory, MAX_PARENTS_TO_CREATE)
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
-    fs.writeFileSync(temporary, withVerificationCopy(computeData()), { mode: 0o600, flag: 'wx' })
+    fs.writeFileSync(temporary, withChecksum(computeData()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)
   } catch {

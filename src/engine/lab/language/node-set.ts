@@ -29,7 +29,8 @@ const ROLE_ENTRIES: readonly string[] = [
 
 export const MAX_NODES = 1000
 
-export const TOO_MANY_NODES = `a lab can have up to ${formatWithCommas(MAX_NODES)} nodes as servers, and as many as clients; use fewer.`
+export const describeNodeLimit = (): string =>
+  `a lab can have up to ${formatWithCommas(MAX_NODES)} nodes as servers, and as many as clients; use fewer.`
 
 /** Null unless the text is an ascending range. */
 const parseNodeRange = (text: string): { stem: string; from: number; count: number } | null => {
@@ -40,7 +41,7 @@ const parseNodeRange = (text: string): { stem: string; from: number; count: numb
 }
 
 export const whyRangeIsTooLong = (text: string): string | null =>
-  (parseNodeRange(text)?.count ?? 0) > MAX_NODES ? `the range ${text} is too long, because ${TOO_MANY_NODES}` : null
+  (parseNodeRange(text)?.count ?? 0) > MAX_NODES ? `the range ${text} is too long, because ${describeNodeLimit()}` : null
 
 /** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most `MAX_NODES` names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {

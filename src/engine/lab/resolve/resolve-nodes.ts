@@ -6,7 +6,7 @@ import type { LabNode, LabRole, ProtocolConfig, ProtocolRegistry } from '../defi
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LabDefinition, NodeDefinition } from '../definition/lab-schema.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import { MAX_NODES, scanAndResolveStaticNodeSet, scanNodeSet, TOO_MANY_NODES } from '../language/node-set.ts'
+import { MAX_NODES, scanAndResolveStaticNodeSet, scanNodeSet, describeNodeLimit } from '../language/node-set.ts'
 import { Scanner } from '../language/scanner.ts'
 import { protocolsOfLabRole, resolveProtocolConfig } from './resolve-roles.ts'
 
@@ -88,7 +88,7 @@ export const resolveNodes = (
       seen.add(name)
       const node = createNode(name, nodeDefinition, role, config)
       if (++counts[node.kind] > MAX_NODES)
-        throw new LabError(path, `${name} is one too many, because ${TOO_MANY_NODES}`)
+        throw new LabError(path, `${name} is one too many, because ${describeNodeLimit()}`)
       return { node, homeName: nodeDefinition.at, path }
     })
   })
