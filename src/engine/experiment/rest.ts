@@ -140,12 +140,16 @@ const lastNewsUs = ({ notes, view, lab }: Traffic, fromUs: number): number => {
 }
 
 /** When every machine has had a heartbeat since `fromUs`. From that heartbeat it may learn what it has missed. */
-const firstHeartbeatsUs = ({ flights }: Traffic, fromUs: number): number => {
+const firstHeartbeatsUs = (flights: readonly Flight[], fromUs: number): number => {
   const heartbeats = flights.filter(
     ({ info, sentUs, handled }) => info.purpose === 'heartbeat' && sentUs >= fromUs && handled,
   )
   return latest([...groupBy(heartbeats, ({ to }) => to).values()].map(([{ handled }]) => handled!.atUs))
 }
+
+/** The receiver of a dropped heartbeat may first hear from others, so it also waits for the next one from that sender. */
+const afterDroppedHeartbeatUs = ({ flights }: Traffic, { from, sentUs }: Flight): number =>
+  latest([flights, flights.filter(one => one.from === from)].map(some => firstHeartbeatsUs(some, sentUs)))
 
 const valuesAt = (node: NodeId, run: RunView): string =>
   canonicalJson(Object.values(run.view(node).values).map(({ value, op }) => (op && isProbe(op) ? null : value)))
@@ -250,13 +254,14 @@ export function* lookAhead(scene: ExperimentScene, plan: ExperimentPlan, session
   const outlook = { ahead, traffic, earlyStop, winUs, isCutOff }
   if (ahead.isCrowdAtWork || isCutOff) return { ...outlook, restUs: ahead.nowUs - Number(isCutOff), pauseUs: null }
   yield
-  const resumesUs = hasRepaired
-    ? lastActUs
-    : traffic.flights.findLast(({ info, loss }) => info.purpose === 'heartbeat' && loss?.reason === 'dropped')?.sentUs
+  const dropped = traffic.flights.findLast(
+    ({ info, loss }) => info.purpose === 'heartbeat' && loss?.reason === 'dropped',
+  )
   const workUs = Math.max(
     minUs,
     endOfWorkUs(traffic),
-    resumesUs === undefined ? 0 : firstHeartbeatsUs(traffic, resumesUs),
+    hasRepaired ? firstHeartbeatsUs(traffic.flights, lastActUs) : 0,
+    dropped && !hasRepaired ? afterDroppedHeartbeatUs(traffic, dropped) : 0,
   )
   const quietUs = yield* endOfSilentChangesUs(ahead, Math.max(workUs, lastNewsUs(traffic, workUs)))
   const restUs = quietUs > minUs ? afterArrivalsUs(traffic, quietUs) : quietUs

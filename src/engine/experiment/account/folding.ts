@@ -28,7 +28,8 @@ interface Told {
   readonly reasons?: readonly SharedCause[]
 }
 
-export type Entry = { readonly times?: number } & (
+/** An effect is told as a remark on the line before it, unless it `standsAlone`. */
+export type Entry = { readonly times?: number; readonly standsAlone?: boolean } & (
   | Told
   | Exclude<AccountFact, { readonly kind: 'failed' | 'deposed' }>
   | { readonly kind: 'elections'; readonly candidates: readonly string[]; readonly count: number }
@@ -243,7 +244,10 @@ const withAnyway = (entry: Entry, effects: readonly EffectFact[]): readonly Entr
     line?.kind === 'finding' ? subject === line.entry?.name : ids.some(id => id === subject),
   )
   const fact = own.find(({ effect }) => effect.isTouched) ?? own[0]
-  return fact && own.length >= ids.length ? [entry, { ...fact, index: placeOf(entry), times: ids.length }] : [entry]
+  if (!fact || own.length < ids.length) return [entry]
+  const { usualFailure, ...common } = fact.effect
+  const effect = own.every(one => one.effect.usualFailure === usualFailure) ? fact.effect : common
+  return [entry, { ...fact, effect, index: placeOf(entry), times: ids.length }]
 }
 
 /** A story may be full of failures, and the reader soon knows that. */
@@ -266,7 +270,12 @@ const withEffects = (entries: readonly Entry[], effects: readonly EffectFact[]):
         const next = all.findIndex(
           entry => placeOf(entry) > fact.index - Number(comesEarly && lineOf(entry)?.kind === 'finding'),
         )
-        return all.toSpliced(next < 0 ? all.length : next, 0, fact)
+        const place = next < 0 ? all.length : next
+        // Under a line that the learner's faults have no part in, a lack would read as that line's reason.
+        const previous = all[place - 1]
+        const standsAlone =
+          fact.effect.kind === 'lacks' && previous?.kind === 'effect' && previous.effect.kind === 'anyway'
+        return all.toSpliced(place, 0, { ...fact, standsAlone })
       },
       withoutLaterAcquittals(
         entries.flatMap((entry, at) => (entries[at + 1]?.kind === 'late report' ? entry : withAnyway(entry, effects))),

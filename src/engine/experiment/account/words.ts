@@ -20,7 +20,6 @@ import type { RunView } from '#/engine/lab/run/run-view.ts'
 import { withinSentence } from '#/engine/lab/run/tell-command.ts'
 import { capitalise, formatSentence, toPlaceholderValues, withCount } from '#/engine/lab/story/sentence.ts'
 import { nameOfMessage } from '../drops.ts'
-import type { FaultEffect } from './effects/effect.ts'
 import { tellEffect } from './effects/tell-effect.ts'
 import type { Entry, SharedCause } from './folding.ts'
 import type { RequestName } from './request-names.ts'
@@ -247,9 +246,15 @@ const remarkOn = (reason: SharedCause, run: RunView): AccountLine => {
   return { ...remarkOf(gist, detail), detail: { key: `${reason.isOfCrowd} ${detail}`, without: remarkOf(gist) } }
 }
 
-const linesOfEffect = (effect: FaultEffect, run: RunView, times = 1): readonly AccountLine[] => {
+const linesOfEffect = (
+  { effect, times = 1, standsAlone }: Extract<Entry, { readonly kind: 'effect' }>,
+  run: RunView,
+): readonly AccountLine[] => {
   if (effect.kind === 'failure') return []
-  if (effect.kind !== 'waiting') return [remarkOf(...tellEffect(effect, run, times))]
+  if (effect.kind !== 'waiting') {
+    const sentences = tellEffect(effect, run, times)
+    return [standsAlone ? { kind: 'event', text: capitalise(sentences[0]) } : remarkOf(...sentences)]
+  }
   const { ops, cause } = effect
   const isOfCrowd = isCrowd(ops[0].client, run.lab)
   const requests = ops.length > 1 ? `${ops.length} requests are` : 'a request is'
@@ -261,7 +266,7 @@ const linesOfEffect = (effect: FaultEffect, run: RunView, times = 1): readonly A
 }
 
 export const tellEntry = (entry: Entry, run: RunView, name: RequestName | undefined): readonly AccountLine[] => {
-  if (entry.kind === 'effect') return linesOfEffect(entry.effect, run, entry.times)
+  if (entry.kind === 'effect') return linesOfEffect(entry, run)
   if (entry.kind !== 'line')
     return [
       { kind: KINDS[entry.kind] ?? 'event', text: withCount(capitalise(tellFact(entry, run, name)), entry.times ?? 1) },

@@ -93,5 +93,5 @@ export const outcomeNameOf = ({ kind, outcome, output }: Operation): OutcomeName
   kind === 'cas' && output === false ? 'refused' : OUTCOME_NAMES[outcome]
 
 /** Nobody has refused a request that its own client ended, or whose server waited in vain for another. */
-export const failureTextOf = ({ servedBy, reason }: Operation): string =>
+export const failureTextOf = ({ servedBy, reason }: Operation): 'refused' | 'an error' =>
   servedBy === undefined || reason?.startsWith(SILENT_NODES_REASON_PREFIX) ? 'an error' : 'refused'

@@ -46,6 +46,9 @@ export type Survival =
       readonly spare: NodeId
     }
 
+/** How a request that has failed looks to its client. */
+export type Failure = 'refused' | 'an error' | 'no answer'
+
 export type FaultEffect = {
   readonly impact: Impact
 } /** It has no words, because the reason for a failure stands under the narrator's line. */ & (
@@ -56,6 +59,8 @@ export type FaultEffect = {
       readonly kind: 'anyway'
       readonly subject: RequestId | FindingName
       readonly isTouched: boolean
+      /** How the request fails in the unbroken run, if it fails in another way there. */
+      readonly usualFailure?: Failure
       readonly breakage: Breakage
     }
   /** How many of a crowd's requests have failed since the first fault, and how many do in the unbroken run. */
@@ -71,7 +76,12 @@ export type FaultEffect = {
   /** In spite of the fault, `message` brings its receiver the write that it has missed. */
   | { readonly kind: 'made up'; readonly message: Flight }
   /** `step` is a line of the unbroken story. */
-  | { readonly kind: 'missed step'; readonly step: StoryLine; readonly obstacle: OwnObstacle }
+  | {
+      readonly kind: 'missed step'
+      readonly step: StoryLine
+      readonly obstacle: OwnObstacle
+      readonly breakage: Breakage
+    }
   /** A machine decides otherwise than in the unbroken run, where it has got `message`. */
   | { readonly kind: 'uninformed'; readonly message: Flight; readonly obstacle: OwnObstacle }
   /** `node` has not heard from `peer`, and reacts. `obstacle` is what has kept `peer` from being heard. */

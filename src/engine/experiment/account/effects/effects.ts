@@ -89,11 +89,11 @@ const recoveryOfMachines = (
   const how = lost && recoveryOf(lost, comparison)
   const doneIndex = how?.kind === 'elected' ? how.index : how && 'next' in how ? how.next.handled!.index : undefined
   if (!lost || !how || !doneIndex || (how.kind === 'superseded' && !hasSameSteps(comparison))) return undefined
-  const index = Math.min(doneIndex, indexAt(restUs, comparison.run))
+  if (doneIndex > indexAt(restUs, comparison.run)) return undefined
   // Beside requests, a lost heartbeat is hardly worth a look. Nor is any loss amid the story's own elections.
   const isMinor =
     pairs.some(([op]) => hasFailed(op) || isUpkeep(lost)) || restlessnessOf(comparison, restUs) !== undefined
-  return effectAt(index, { kind: 'survived', impact: isMinor ? 'unneeded' : 'survival', op: undefined, how })
+  return effectAt(doneIndex, { kind: 'survived', impact: isMinor ? 'unneeded' : 'survival', op: undefined, how })
 }
 
 const unneededOf = (

@@ -141,7 +141,7 @@ export const noteOfStep = ({ line, name, details }: ToldEvent, run: Traffic): No
 
 /** The first step of the unbroken story that a fault prevents. */
 export const missedStepOf = (comparison: Comparison, restUs: number, impact: Impact): EffectFact | undefined => {
-  const { run, other, start, isKilled } = comparison
+  const { run, other, start, breakage, isKilled } = comparison
   const obstacleOf = ({ node, event }: NodeNote): OwnObstacle | undefined => {
     if (isKilled(node, event.atUs)) return { kind: 'dead', node }
     // A machine that waits for several others is held up by any of them, and not only by the one that answers last.
@@ -159,7 +159,8 @@ export const missedStepOf = (comparison: Comparison, restUs: number, impact: Imp
   for (const { step, note } of missed.sort((a, b) => Number(a.isOfDead) - Number(b.isOfDead))) {
     const obstacle = obstacleOf(note)
     const index = indexAt(Math.min(restUs, note.event.atUs), run)
-    if (obstacle) return effectAt(index, { kind: 'missed step', impact, step: lineOfEvents([step]), obstacle })
+    if (obstacle)
+      return effectAt(index, { kind: 'missed step', impact, step: lineOfEvents([step]), obstacle, breakage })
   }
   return undefined
 }

@@ -8,10 +8,11 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { isSameJson } from '#/engine/kernel/json.ts'
 import { hasFailed, isAwaitingReply, isRead, type Operation } from '#/engine/kernel/operation.ts'
 import { hasWorkload } from '#/engine/lab/definition/has-workload.ts'
+import { failureTextOf } from '#/engine/lab/story/default-sentences.ts'
 import { endIndexOf } from '../fact.ts'
 import { blamesLearner, ownCauseOf } from './blame.ts'
 import { type Comparison, isOpenAfterFault, ownLossOf } from './comparison.ts'
-import { type EffectFact, effectAt, type FaultEffect } from './effect.ts'
+import { type EffectFact, effectAt, type Failure, type FaultEffect } from './effect.ts'
 import { indexAt, staleAnswerOf } from './missed.ts'
 import { survivalOf } from './survival.ts'
 
@@ -59,13 +60,25 @@ const delayOf = ([op, twin]: Pair, cause: Cause | undefined, comparison: Compari
     : undefined
 }
 
+const failureOf = (op: Operation): Failure => (op.outcome === 'fail' ? failureTextOf(op) : 'no answer')
+
+/** Both the request and its twin have failed. A refusal is an answer, so losing it to a fault is harm. */
+const failureAnywayOf = (op: Operation, twin: Operation, isOwn: boolean, comparison: Comparison): FaultEffect => {
+  const common = { kind: 'anyway', subject: op.id, breakage: comparison.breakage } as const
+  const usualFailure = failureOf(twin)
+  if (failureOf(op) === usualFailure)
+    return { ...common, impact: isOwn ? 'change' : 'none', isTouched: isOwn || meetsFault(op, comparison) }
+  const impact = usualFailure === 'refused' ? 'harm' : 'change'
+  return { ...common, impact: isOwn ? impact : 'none', isTouched: true, usualFailure }
+}
+
 export const effectOnPerson = (
   [op, twin]: Pair,
   comparison: Comparison,
   restUs: number,
   failures: readonly FailedRequest[],
 ): EffectFact | [] => {
-  const { run, breakage } = comparison
+  const { run } = comparison
   if (isAwaitingReply(op))
     return twin && isAwaitingReply(twin) && !meetsFault(op, comparison) ? [] : waitingOf([op], comparison, restUs)
   const index = endIndexOf(op, run.view.trace)
@@ -73,13 +86,7 @@ export const effectOnPerson = (
     const cause = failures.find(({ requestId }) => requestId === op.id)?.cause ?? reasonOf(op, comparison)
     const isOwn = blamesLearner(cause, op, comparison)
     return twin && hasFailed(twin)
-      ? effectAt(index, {
-          kind: 'anyway',
-          impact: isOwn ? 'change' : 'none',
-          subject: op.id,
-          isTouched: isOwn || meetsFault(op, comparison),
-          breakage,
-        })
+      ? effectAt(index, failureAnywayOf(op, twin, isOwn, comparison))
       : effectAt(
           index,
           delayOf([op, twin], cause, comparison) ?? { kind: 'failure', impact: isOwn ? 'harm' : 'unexplained' },

@@ -15,7 +15,7 @@ import { formatAxisDurationUs as formatUs } from '#/engine/kernel/time.ts'
 import type { Lab } from '#/engine/lab/definition/lab.ts'
 import { deadOrGone } from '#/engine/lab/naming/names.ts'
 import type { RunView } from '#/engine/lab/run/run-view.ts'
-import type { Breakage, FaultEffect, OwnObstacle, Survival } from './effect.ts'
+import type { Breakage, Failure, FaultEffect, OwnObstacle, Survival } from './effect.ts'
 
 const nameOfRequest = ({ id, client }: Operation, lab: Lab, noun?: string): string =>
   requestOf({ op: id, from: client }, lab, noun)
@@ -24,6 +24,9 @@ const without = (breakage: Breakage, lab: Lab): string =>
   breakage.kind === 'kill'
     ? `if you leave ${nameOf(breakage.node, lab)} alone`
     : `without ${breakage.kind === 'several' ? 'the faults that you have added' : `your ${breakage.kind}`}`
+
+const hadItNotBeenFor = (breakage: Breakage, lab: Lab): string =>
+  breakage.kind === 'kill' ? `if you had not killed ${nameOf(breakage.node, lab)}` : without(breakage, lab)
 
 const tellInnocence = (breakage: Breakage, lab: Lab): string => {
   if (breakage.kind === 'kill') return `killing ${nameOf(breakage.node, lab)} has no part in that`
@@ -125,6 +128,34 @@ const tellUnneeded = ({ ops, breakage }: Extract<FaultEffect, { kind: 'unneeded'
   return second ? `none of these requests had to ${what}` : `${nameOfRequest(op!, lab)} did not have to ${what}`
 }
 
+const tellMissedStep = (
+  { step, obstacle, breakage }: Extract<FaultEffect, { kind: 'missed step' }>,
+  run: RunView,
+): Sentences => {
+  const otherwise = breakage.kind === 'several' ? `${without(breakage, run.lab)},` : 'otherwise'
+  const quote = step.text.replace(/\.$/, '').replaceAll('"', "'")
+  return [tellObstacle(obstacle, run), `${otherwise} the story would say: "${quote}"`]
+}
+
+const USUAL_FAILURES: { readonly [Name in Failure]: string } = {
+  refused: 'would simply have been refused',
+  'an error': 'would have ended in an error instead',
+  'no answer': 'would have had no answer at all',
+}
+
+const tellAnyway = (
+  { breakage, isTouched, usualFailure }: Extract<FaultEffect, { kind: 'anyway' }>,
+  lab: Lab,
+  times: number,
+): string => {
+  if (times === 0) return `that happens even ${without(breakage, lab)}`
+  const [requests, fail] = times > 1 ? ['these requests', 'fail'] : ['this request', 'fails']
+  if (usualFailure) return `${hadItNotBeenFor(breakage, lab)}, ${requests} ${USUAL_FAILURES[usualFailure]}`
+  return isTouched
+    ? `but ${requests} ${fail} even ${without(breakage, lab)}`
+    : `${tellInnocence(breakage, lab)}: ${requests} ${fail} anyway`
+}
+
 /** `times` counts the requests in the line that the effect is about. */
 export const tellEffect = (
   effect: Exclude<FaultEffect, { kind: 'waiting' | 'failure' }>,
@@ -133,14 +164,8 @@ export const tellEffect = (
 ): Sentences => {
   const { lab } = run
   switch (effect.kind) {
-    case 'anyway': {
-      const { breakage, isTouched } = effect
-      if (times === 0) return [`that happens even ${without(breakage, lab)}`]
-      const fails = times > 1 ? 'these requests fail' : 'this request fails'
-      return [
-        isTouched ? `but ${fails} even ${without(breakage, lab)}` : `${tellInnocence(breakage, lab)}: ${fails} anyway`,
-      ]
-    }
+    case 'anyway':
+      return [tellAnyway(effect, lab, times)]
     case 'tally': {
       const { count, anyway, breakage } = effect
       return count === anyway
@@ -163,9 +188,7 @@ export const tellEffect = (
       return [`${tellObstacle(obstacle, run)}, so ${nameOf(message.to, lab)} had to decide without ${what}`]
     }
     case 'missed step':
-      return [
-        `${tellObstacle(effect.obstacle, run)}, so this step of the story is missing: "${effect.step.text.replace(/\.$/, '').replaceAll('"', "'")}"`,
-      ]
+      return tellMissedStep(effect, run)
     case 'silence':
       return tellSilence(effect, lab)
     case 'hearsay':

@@ -75,6 +75,8 @@ it.each(sample(pages, 24))('the first fault of each list shows what it does, and
         `${what} is followed by a line`,
       )
       .not.toEqual([])
+    for (const { index, effect } of state.future.result.facts.filter(({ effect }) => effect?.how?.next))
+      expect.soft(effect.how.next.handled.index, `${what} tells of no arrival before it`).toBeLessThanOrEqual(index)
   }
 })
 
@@ -83,6 +85,15 @@ it('offers no drop where every message is lost anyway', () => {
   expect(readPage(open()).rows.at(-2)).not.toContain('d drop')
   expect(open().press('d').model.notice).toBe('Dropping a message would not change how this story ends.')
 })
+
+const accountAfter = (lesson, page, letter) => {
+  const trial = new Trial(bundledCourse)
+  const index = bundledCourse.lesson(lesson).pages.findIndex(({ id }) => id === page)
+  openForExperiment(trial, lesson, index)
+  makeFirstFault(trial, letter)
+  const { state } = trial.screen
+  return { state, lines: sectionsOf(state).flatMap(({ lines }) => lines) }
+}
 
 it('lets a request follow if the only reaction would come after the run has stopped', () => {
   const trial = new Trial(bundledCourse)
@@ -94,7 +105,7 @@ it('lets a request follow if the only reaction would come after the run has stop
 
 it.each([
   ['five-offices', 'p', 'Cut off the office', 'The office had heard nothing from taxi 1'],
-  ['five-offices', 'k', 'Kill the office', 'this step of the story is missing'],
+  ['five-offices', 'k', 'Kill the office', 'Otherwise the story would say'],
   ['a-rumour', 'k', 'Kill taxi 2', "Taxi 2 was gone, but East's gossip to the office still refreshed its entry"],
 ])('gives a reason where only gossip flows: %s %s', (page, letter, heading, reason) => {
   const trial = new Trial(bundledCourse)
@@ -105,4 +116,24 @@ it.each([
   expect(sectionsOf(trial.screen.state).flatMap(({ lines }) => lines.map(({ text }) => text))).toContainEqual(
     expect.stringContaining(reason),
   )
+})
+
+it("plays on after a dropped heartbeat until the same sender's next one has arrived", () => {
+  const { state, lines } = accountAfter('base/soft-state', 'a-tunnel', 'd')
+  expect(lines.at(-1).text).toBe('A later heartbeat from taxi 1 reached the office in time.')
+  const { effect } = state.future.result.facts.find(fact => fact.effect?.how?.kind === 'superseded')
+  expect(effect.how.next.handled.atUs).toBeLessThanOrEqual(state.run.session.nowUs)
+})
+
+it('does not give a missed write as the reason for a finding that the story has anyway', () => {
+  const { lines } = accountAfter('base/eventual-consistency', 'sync-by-sync', 'p')
+  expect(lines.slice(-2)).toEqual([
+    { kind: 'remark', text: 'That happens even without your cut.' },
+    { kind: 'event', text: expect.stringContaining("Alice's write has not reached London") },
+  ])
+})
+
+it('tells a request that has no answer from one that would have been refused', () => {
+  const { lines } = accountAfter('base/acid-or-base', 'one-after-the-other', 'p')
+  expect(lines.at(-1).text).toBe('Without your cut, this request would simply have been refused.')
 })
