@@ -74,7 +74,7 @@ const joinTransaction = (draft: Draft, write: Entry, member: Entry): void => {
 /** A new part is put in the place of the app that uses it. */
 const placesFor = ({ original }: Draft, path: DefinitionPath): Settings => {
   const step = [...planOf(original).steps.values()].find(each => isSamePath(each.path, path))
-  const place = step?.runner.machines[0]?.place
+  const place = step?.runner.machines[0].place
   return place === undefined ? {} : { in: [place] }
 }
 

@@ -6,15 +6,16 @@ import { SLOWDOWN } from '../faults/slow-acts.ts'
 import { DEFAULTS } from '../reading/defaults.ts'
 import { leavesSomething } from '../reading/effects.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, flatten, layersAbove, partsOfKind, requestOf, type Step, withAncestors } from '../reading/plan.ts'
+import { type App, ofKind } from '../reading/parts.ts'
+import { layersAbove, partsOfKind, requestOf } from '../reading/plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
+import { flatten, type Step, withAction, withAncestors } from '../reading/steps.ts'
 import type { Settings } from './apply-changes.ts'
 import {
   clientsOf,
   databasesOf,
   makeRepeatable,
   namesOf,
-  ofKind,
   onParts,
   onSteps,
   type RemedyInput,
@@ -195,8 +196,8 @@ export const AVAILABILITY_TACTICS = {
     ),
   }),
   useCache: problem => {
-    const reads = stepsCallingPart(problem).filter(
-      ({ action, at, record, stock }) => action === 'read' && at.kind === 'database' && !record && stock === 0,
+    const reads = withAction(stepsCallingPart(problem), 'read').filter(
+      ({ at, record, stock }) => at.kind === 'database' && !record && stock === null,
     )
     const cacheMs = problem.part.kind === 'database' && problem.part.capacity ? 1000 : 60_000
     return {
@@ -211,7 +212,7 @@ export const AVAILABILITY_TACTICS = {
   readNearest: problem => ({
     says: 'Read from the nearest machine',
     changes: onParts(
-      databasesOf(problem).filter(({ machines }) => machines.some(({ place }) => place !== machines[0]?.place)),
+      databasesOf(problem).filter(({ machines }) => machines.some(({ place }) => place !== machines[0].place)),
       { reads: 'nearest' },
     ),
   }),

@@ -5,36 +5,33 @@ import { joinWithAnd, joinWithOr } from '#/engine/kernel/join-words.ts'
 import { formatCount } from '#/engine/kernel/plural.ts'
 import { formatDuration } from '#/engine/kernel/time.ts'
 import { missRateOf } from '../reading/offered-load.ts'
+import type { Clients, Part } from '../reading/parts.ts'
+import { failsOver, hasPrimaryAndReplicas, isReplicated, servesStaleReads } from '../reading/parts.ts'
+import { type DesignPlan, layersAbove, partOf, partsOfKind, requestOf } from '../reading/plan.ts'
+import { replicationMs } from '../reading/step-times.ts'
 import {
-  type Clients,
-  type DesignPlan,
-  failsOver,
   failuresBefore,
   flatten,
-  hasPrimaryAndReplicas,
+  isCall,
   isListStep,
-  isReplicated,
-  layersAbove,
   makesCalls,
-  type Part,
-  partOf,
-  partsOfKind,
-  requestOf,
+  type ReadStep,
   type Step,
-  servesStaleReads,
+  savesDuplicates,
+  sendsKey,
+  withAction,
   withAncestors,
-} from '../reading/plan.ts'
-import { replicationMs } from '../reading/step-times.ts'
+} from '../reading/steps.ts'
 import { isSamePath } from '../reading/written-steps.ts'
 import { namesOf } from './tactic.ts'
 
 const callsIn = ({ steps }: DesignPlan): readonly Step[] => [...steps.values()].filter(makesCalls)
 
-/** A step or the clients, as they were before the change. A step that is new, or has moved, counts as unchanged. */
+/** The step as it was before the change. One that is new, or has moved, counts as unchanged. */
+const formerStepOf = (before: DesignPlan, step: Step): Step =>
+  callsIn(before).find(({ id, path }) => id === step.id && isSamePath(path, step.path)) ?? step
 const formerOf = (before: DesignPlan, layer: Step | Clients): Step | Clients =>
-  'kind' in layer
-    ? (partOf(before, layer.name) as Clients)
-    : (callsIn(before).find(({ id, path }) => id === layer.id && isSamePath(path, layer.path)) ?? layer)
+  'kind' in layer ? (partOf(before, layer.name) as Clients) : formerStepOf(before, layer)
 
 /** A step for which the change adds retries in one layer although another has some, so that they multiply. */
 export const findStackedRetries = (before: DesignPlan, after: DesignPlan): Step | undefined =>
@@ -64,7 +61,7 @@ export const findDefeatedFallback = (before: DesignPlan, after: DesignPlan): Ste
   return callsIn(after).find(
     step =>
       step.action === 'read' &&
-      sourceOf(step) !== sourceOf(formerOf(before, step) as Step) &&
+      sourceOf(step) !== sourceOf(formerStepOf(before, step)) &&
       flatten(failuresBefore(step)).some(
         failed => failed.action === 'read' && !failed.isFallback && sourceOf(failed) === sourceOf(step),
       ),
@@ -73,13 +70,13 @@ export const findDefeatedFallback = (before: DesignPlan, after: DesignPlan): Ste
 
 const ttlMsOf = ({ at }: Step): number => (at.kind === 'cache' ? at.ttlMs : 0)
 
-const readsReplica = ({ target, primary }: Step): boolean =>
-  isReplicated(target) && servesStaleReads(target) && !primary
+const readsReplica = (step: Step): boolean =>
+  step.action === 'read' && !step.primary && isReplicated(step.target) && servesStaleReads(step.target)
 
 /** These have no figures, because the model caches one value where a real system has many. */
-const pricesOfRead = (before: DesignPlan, after: DesignPlan, read: Step): readonly (string | false)[] => {
-  const was = callsIn(before).find(
-    ({ action, name, path }) => action === 'read' && name === read.name && isSamePath(path, read.path),
+const pricesOfRead = (before: DesignPlan, after: DesignPlan, read: ReadStep): readonly (string | false)[] => {
+  const was = withAction(callsIn(before), 'read').find(
+    ({ name, path }) => name === read.name && isSamePath(path, read.path),
   )
   if (was === undefined) return []
   const { target } = read
@@ -110,7 +107,7 @@ const pricesOfWaiting = (before: DesignPlan, after: DesignPlan): readonly string
 /** What the change costs even if no day fails for it, in clauses. */
 export const pricesOfChange = (before: DesignPlan, after: DesignPlan): readonly string[] => {
   const shortened = callsIn(after).filter(
-    step => Number(valueAt(after.design, [...step.path, 'timeoutMs'])) < formerOf(before, step).timeoutMs,
+    step => Number(valueAt(after.design, [...step.path, 'timeoutMs'])) < formerStepOf(before, step).timeoutMs,
   )
   const timeouts = [...groupBy(shortened, ({ at }) => at)].map(([{ called }, steps]) => {
     const limits = new Set(steps.map(({ timeoutMs }) => formatDuration(timeoutMs)))
@@ -127,7 +124,7 @@ export const pricesOfChange = (before: DesignPlan, after: DesignPlan): readonly 
       failsOver(part) && !failsOver(was) && 'writes go to one machine, and fail while there is no primary',
     ]
   })
-  const reads = callsIn(after).flatMap(step => (step.action === 'read' ? pricesOfRead(before, after, step) : []))
+  const reads = withAction(callsIn(after), 'read').flatMap(read => pricesOfRead(before, after, read))
   const prices = [
     ...pricesOfMachines(before, after),
     ...timeouts,
@@ -170,22 +167,22 @@ export const requirementsOfChange = (
   repeats: readonly Step[],
 ): readonly string[] => {
   const steps = [...after.steps.values()]
-  const gains = (step: Step, option: 'key' | 'unique' | 'undo'): boolean =>
-    !!step[option] && !(before.steps.get(step.id) ?? step)[option]
+  const gains = (step: Step, has: (step: Step) => boolean): boolean =>
+    has(step) && !has(before.steps.get(step.id) ?? step)
   const reliesOnId = (step: Step): boolean =>
     flatten(repeats).some(({ id }) => id === step.id) ||
-    withAncestors(step).some(each => gains(each, 'key') || gains(each, 'unique')) ||
+    withAncestors(step).some(each => gains(each, sendsKey) || gains(each, one => !savesDuplicates(one))) ||
     requestOf(after, step.request).clients.keys !== requestOf(before, step.request).clients.keys
-  const undone = steps.filter(step => gains(step, 'undo'))
+  const undone = steps.filter(step => gains(step, ({ undo }) => undo !== null))
   const features = [
     undone.length > 0 && `a way to take back ${namesOf(undone)}`,
     ...after.parts.values().flatMap(part => requirementsOfPart(part, before.parts.get(part.name))),
     steps.some(step => needsFencing(before, step)) && 'a failover that keeps reads away from the former primary',
   ].filter(feature => feature !== false)
   const repeated = steps.filter(step => !step.undoes && reliesOnId(step))
-  const saves = repeated.filter(({ action, unique }) => action === 'save' && unique)
+  const saves = withAction(repeated, 'save').filter(({ unique }) => unique)
   const lists = repeated.filter(isListStep)
-  const calls = repeated.filter(({ key, steps }) => key && steps.length === 0)
+  const calls = repeated.filter(isCall).filter(({ key, steps }) => key && steps.length === 0)
   const providers = joinWithAnd([...new Set(calls.map(({ target }) => target.called))])
   return [
     features.length > 0 && `This needs ${joinWithAnd([...new Set(features)])}.`,

@@ -4,23 +4,25 @@ import { valueAt } from '#/engine/kernel/fields-of.ts'
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { sum } from '#/engine/kernel/sum.ts'
 import { type DataPromise, freshMsOf, isAboutReads } from '../reading/demands.ts'
+import { hasNoPrimary, hasPrimaryAndReplicas, ofKind, type Part } from '../reading/parts.ts'
+import { requestOf } from '../reading/plan.ts'
+import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
+import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import {
   canBeRefused,
   carrierOf,
   comesBefore,
   flatten,
   handlesFailure,
-  hasNoPrimary,
-  hasPrimaryAndReplicas,
   isListStep,
   jobsAround,
-  type Part,
-  requestOf,
+  type SaveStep,
   type Step,
+  savesDuplicates,
+  stopsIfDone,
+  withAction,
   withAncestors,
-} from '../reading/plan.ts'
-import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
-import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
+} from '../reading/steps.ts'
 import { isInTransaction, isSamePath, pathAfter } from '../reading/written-steps.ts'
 import type { DesignChange } from './apply-changes.ts'
 import {
@@ -29,7 +31,6 @@ import {
   databasesOf,
   makeRepeatable,
   namesOf,
-  ofKind,
   onParts,
   onSteps,
   type RemedyInput,
@@ -62,7 +63,10 @@ const triggersOf = (problem: RemedyInput) =>
   promisedSteps(problem, promise => ('every' in promise ? promise.every : null))
 
 /** The steps whose effect a promise wants to last. */
-const wantedOf = (problem: RemedyInput) => [...promisedSteps(problem, wantedNameIn), ...promisedWritesOf(problem)]
+const wantedOf = (problem: RemedyInput): readonly Step[] => [
+  ...promisedSteps(problem, wantedNameIn),
+  ...promisedWritesOf(problem),
+]
 
 const promisedReadsOf = ({ plan, promises }: RemedyInput) =>
   promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
@@ -80,19 +84,19 @@ const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly DesignChan
 ]
 
 /** The save of the record at which a repeat has stopped. */
-const markerOf = (problem: RemedyInput): Step | undefined =>
-  stepsOf(problem).find(
-    ({ action, name }) => action === 'save' && problem.blamed.some(step => step.stopIfDone && step.name === name),
+const markerOf = (problem: RemedyInput): SaveStep | undefined =>
+  withAction(stepsOf(problem), 'save').find(({ name }) =>
+    problem.blamed.some(step => stopsIfDone(step) && step.name === name),
   )
 
 /**
  * Whether it is harmless if `work` happens without the marker. The marker must lock nothing and be read only to stop a
  * repeat, the request's real record must be in another database by then, and nothing in `work` may be refused.
  */
-const isMereMarker = (problem: RemedyInput, marker: Step, work: readonly Step[]): boolean =>
+const isMereMarker = (problem: RemedyInput, marker: SaveStep, work: readonly Step[]): boolean =>
   !marker.stopIfDone &&
   !marker.undo &&
-  [...problem.plan.steps.values()].every(step => step === marker || step.name !== marker.name || step.stopIfDone) &&
+  [...problem.plan.steps.values()].every(step => step === marker || step.name !== marker.name || stopsIfDone(step)) &&
   stepsOf(problem).some(
     step => step.action === 'save' && step.target !== marker.target && areNeighbours(step, marker),
   ) &&
@@ -248,10 +252,7 @@ export const SAFETY_TACTICS = {
   unique: problem =>
     withLongerVisibility(problem, {
       says: 'Let the database refuse a second record with the same id',
-      changes: onSteps(
-        stepsOf(problem).filter(step => !step.unique),
-        { unique: null },
-      ),
+      changes: onSteps(stepsOf(problem).filter(savesDuplicates), { unique: null }),
     }),
   longerVisibility,
   deliverSlower: problem => ({

@@ -3,17 +3,9 @@
 // safeguard or lowers a demand, because a file does not say enough about the business to show that this is safe.
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import type { DataPromise } from '../reading/demands.ts'
-import {
-  behind,
-  type DesignPlan,
-  flatten,
-  isCall,
-  makesCalls,
-  type Part,
-  requestOf,
-  type Step,
-  withAncestors,
-} from '../reading/plan.ts'
+import { ofKind, type Part } from '../reading/parts.ts'
+import { behind, type DesignPlan, requestOf } from '../reading/plan.ts'
+import { flatten, isCall, makesCalls, type Step, savesDuplicates, withAncestors } from '../reading/steps.ts'
 import type { DesignChange, Settings } from './apply-changes.ts'
 
 /** The harm that a tactic is asked to remove. */
@@ -48,17 +40,16 @@ export const roundUp = (value: number): number => {
   return Math.ceil(value / unit) * unit
 }
 
-export const onSteps = (steps: readonly Step[], set: Settings | ((step: Step) => Settings)): readonly DesignChange[] =>
-  steps.map(step => ({ step: step.path, set: typeof set === 'function' ? set(step) : set }))
+export const onSteps = <Each extends Step>(
+  steps: readonly Each[],
+  set: Settings | ((step: Each) => Settings),
+): readonly DesignChange[] => steps.map(step => ({ step: step.path, set: typeof set === 'function' ? set(step) : set }))
 
 export const onParts = <Each extends Part>(
   parts: readonly Each[],
   set: Settings | ((part: Each) => Settings),
 ): readonly DesignChange[] =>
   [...new Set(parts)].map(part => ({ part: part.name, set: typeof set === 'function' ? set(part) : set }))
-
-export const ofKind = <Kind extends Part['kind']>(kind: Kind, parts: readonly Part[]) =>
-  parts.filter((part): part is Extract<Part, { kind: Kind }> => part.kind === kind)
 
 /** `the order and the charge` */
 export const namesOf = (steps: readonly Step[]): string =>
@@ -76,7 +67,7 @@ export const stepsCallingPart = (
   steps: readonly Step[] = [...stepsOf(problem), ...problem.blamed],
 ): readonly Step[] =>
   [...new Set(steps)].filter(
-    step => makesCalls(step) && step.at !== step.runner && [step.at, step.target].includes(problem.part),
+    step => makesCalls(step) && step.at !== step.runner && (step.at === problem.part || step.target === problem.part),
   )
 
 export const databasesOf = ({ plan, part }: RemedyInput) => ofKind('database', [behind(plan, part)])
@@ -85,14 +76,14 @@ export const databasesOf = ({ plan, part }: RemedyInput) => ofKind('database', [
 export const sendKeysTo = (steps: readonly Step[]): readonly DesignChange[] =>
   onSteps(
     flatten(steps)
-      .filter(({ action, record }) => action !== 'read' || record)
+      .filter(step => step.action !== 'read' || step.record)
       .flatMap(withAncestors)
       .filter(isCall),
     { key: true },
   )
 
 /** Makes these steps safe to repeat, with keys and unique constraints. */
-export const makeRepeatable = (steps: readonly Step[]): readonly DesignChange[] => {
-  const unconstrained = flatten(steps).filter(({ action, unique }) => action === 'save' && !unique)
-  return [...sendKeysTo(steps), ...onSteps(unconstrained, { unique: null })]
-}
+export const makeRepeatable = (steps: readonly Step[]): readonly DesignChange[] => [
+  ...sendKeysTo(steps),
+  ...onSteps(flatten(steps).filter(savesDuplicates), { unique: null }),
+]

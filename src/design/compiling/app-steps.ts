@@ -1,18 +1,10 @@
 // Flattens the tree of a plan into the named lists of steps that the protocol `app` runs.
 import type { AppStep } from '#/engine/protocols/services/app-options.ts'
 import { type Day, stockOn } from '../reading/demands.ts'
-import {
-  type DesignPlan,
-  distanceMsOf,
-  failsOver,
-  hasNoPrimary,
-  isListStep,
-  isReplicated,
-  type Machine,
-  type Part,
-  replicationOf,
-  type Step,
-} from '../reading/plan.ts'
+import { failsOver, hasNoPrimary, isReplicated, type Machine, type Part, replicationOf } from '../reading/parts.ts'
+import { type DesignPlan, distanceMsOf } from '../reading/plan.ts'
+import type { ReadStep, Step } from '../reading/steps.ts'
+import { isListStep, readsRecord, savesDuplicates, sendsKey, stockOf, stopsIfDone } from '../reading/steps.ts'
 
 /** Lower is nearer. The caller's own place beats even a place to which the file gives no distance. */
 const rankOf = (plan: DesignPlan, from: Machine, to: Machine): number =>
@@ -32,7 +24,7 @@ export const spreadsReads = (part: Part): boolean =>
 
 /** It takes a primary and places, because otherwise a read goes to the nearest machine anyway. */
 export const readsNearestReplica = (part: Part): boolean =>
-  part.kind === 'database' && part.reads === 'nearest' && failsOver(part) && part.machines[0]?.place !== undefined
+  part.kind === 'database' && part.reads === 'nearest' && failsOver(part) && part.machines[0].place !== undefined
 
 // These lists are named after their step, with a sign that no name in a file can have.
 const innerListOf = ({ id }: Step): string => `${id}>`
@@ -47,10 +39,14 @@ const listOf = (step: Step): string => {
   return parent.otherwise.includes(step) ? fallbackListOf(parent) : innerListOf(parent)
 }
 
-const routingOf = (plan: DesignPlan, machine: Machine, { action, at, primary }: Step): Partial<AppStep> => ({
-  ...(action === 'read' && readsNearestReplica(at) && { readFrom: 'nearest' }),
-  ...(action === 'read' && (primary || spreadsReads(at)) && { readFrom: primary ? 'primary' : 'any' }),
-  ...(hasNoPrimary(at) && at.machines[0]?.place !== undefined && { startOver: true }),
+const readSourceOf = ({ at, primary }: ReadStep): Pick<AppStep, 'readFrom'> => {
+  if (primary) return { readFrom: 'primary' }
+  if (spreadsReads(at)) return { readFrom: 'any' }
+  return readsNearestReplica(at) ? { readFrom: 'nearest' } : {}
+}
+
+const routingOf = (plan: DesignPlan, machine: Machine, { action, at }: Step): Partial<AppStep> => ({
+  ...(hasNoPrimary(at) && at.machines[0].place !== undefined && { startOver: true }),
   ...(replicationOf(at) === 'split' && { startOver: true, split: true }),
   ...(action === 'invoke' && { spreadOver: countNearest(plan, machine, at) }),
   ...(replicationOf(at) === 'majority' && { awaitsLeader: true }),
@@ -65,7 +61,8 @@ export const appStepsOf = (
   [...plan.steps.values()]
     .filter(({ runner }) => runner === machine.part)
     .map(step => {
-      const { id, action, name, at, timeoutMs, retries, optional, breaker, key, atomic, undoes } = step
+      const { id, action, name, at, timeoutMs, retries, optional, breaker, undoes } = step
+      const stock = stockOf(step)
       const hasList = step.steps.length > 0 || action === 'invoke' || action === 'enqueue'
       return {
         request: listOf(step),
@@ -77,17 +74,18 @@ export const appStepsOf = (
         retries,
         optional,
         breaker,
-        key,
+        key: sendsKey(step),
         ...(hasList && { steps: innerListOf(step) }),
         ...(step.otherwise.length > 0 && { otherwise: fallbackListOf(step) }),
-        ...(isListStep(step) && { atomic }),
-        ...(step.stock > 0 && { stock: stockOn(day, step) }),
-        ...(action === 'take' && atomic && { bounded: true }),
+        ...(isListStep(step) && { atomic: step.atomic }),
+        ...(stock !== null && { stock: stockOn(day, { name, stock }) }),
+        ...(action === 'take' && step.atomic && { bounded: true }),
         ...(step.undo !== null && { undo: undoListOf(step) }),
         ...(undoes !== null && { undoes: undoes.called }),
-        ...(step.record && { record: true }),
-        ...(step.stopIfDone && { stopIfDone: true }),
-        ...(!step.unique && { duplicates: true }),
+        ...(readsRecord(step) && { record: true }),
+        ...(stopsIfDone(step) && { stopIfDone: true }),
+        ...(savesDuplicates(step) && { duplicates: true }),
+        ...(action === 'read' && readSourceOf(step)),
         ...routingOf(plan, machine, step),
       }
     })

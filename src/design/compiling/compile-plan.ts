@@ -8,17 +8,9 @@ import type { Call } from '#/engine/protocols/shared/call.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '#/engine/sim/spec.ts'
 import type { ByzantineContext, ByzantineStrategy } from '#/engine/sim/strategy.ts'
 import { derivedFaultOf, isAimed } from '../reading/demands.ts'
-import {
-  type DesignPlan,
-  distanceMsOf,
-  idsOf,
-  isReplicated,
-  longestDistanceMsOf,
-  type Machine,
-  partsOfKind,
-  type Step,
-  stepsToFail,
-} from '../reading/plan.ts'
+import { idsOf, isReplicated, type Machine } from '../reading/parts.ts'
+import { type DesignPlan, distanceMsOf, findStep, longestDistanceMsOf, partsOfKind } from '../reading/plan.ts'
+import { type Step, stepsToFail, withAction } from '../reading/steps.ts'
 import { type DaySetup, FIRST_ELECTION_SHARE, setupOf } from './machine-setup.ts'
 import { type TracedMessage, tracedProtocol } from './traced-protocol.ts'
 
@@ -48,10 +40,10 @@ const failureOf = (message: Json, reason: string): Json | undefined => {
 }
 
 /** What the host of a crashed process answers. A queue is told only if it limits its deliveries. */
-const refusalOf = ({ steps }: DesignPlan, message: Json): Json | undefined => {
+const refusalOf = (plan: DesignPlan, message: Json): Json | undefined => {
   const content = message as unknown as TracedMessage
   if (content.t !== 'deliver') return failureOf(message, CONNECTION_REFUSED)
-  const queue = steps.get(content.step ?? '')?.at
+  const queue = findStep(plan, content.step)?.at
   return queue?.kind === 'queue' && queue.maxDeliveries !== null
     ? { t: 'undelivered', id: content.id, delivery: content.attempt }
     : undefined
@@ -97,11 +89,9 @@ const strategiesOf = (plan: DesignPlan): readonly ByzantineStrategy[] => {
         failed.some(({ id }) => id === call.step),
       )
     }),
-    ...steps
-      .filter(({ action }) => action === 'call')
-      .map(step =>
-        failingStrategy(STRATEGY_NAMES.declines(step), DECLINED, NOTE_TEXTS.declines, call => call.step === step.id),
-      ),
+    ...withAction(steps, 'call').map(step =>
+      failingStrategy(STRATEGY_NAMES.declines(step), DECLINED, NOTE_TEXTS.declines, call => call.step === step.id),
+    ),
   ]
 }
 

@@ -5,24 +5,16 @@ import type { NodeId } from '#/engine/kernel/ids.ts'
 import type { Json } from '#/engine/kernel/json.ts'
 import { sum } from '#/engine/kernel/sum.ts'
 import { relayOptions } from '#/engine/protocols/queues/relay.ts'
-import type { Day } from '../reading/demands.ts'
-import { isAimed } from '../reading/demands.ts'
+import { type Day, isAimed } from '../reading/demands.ts'
+import type { App, Cache, Clients, Database, Machine, Part } from '../reading/parts.ts'
+import { isReplicated, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
 import {
-  type App,
-  type Cache,
-  type Clients,
-  type Database,
   type DesignPlan,
   distanceMsOf,
-  isReplicated,
   longestDistanceMsOf,
-  type Machine,
-  type Part,
   partOf,
   partsOfKind,
   patienceMsOf,
-  replicationOf,
-  takeoverNeedsMajority,
 } from '../reading/plan.ts'
 import { callsOf } from '../reading/step-times.ts'
 import { appStepsOf, countNearest, nearestFirst, readsNearestReplica, spreadsReads } from './app-steps.ts'

@@ -4,19 +4,10 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import { formatDuration } from '#/engine/kernel/time.ts'
 import { type Demands, isAboutReads } from '../reading/demands.ts'
-import {
-  type DesignPlan,
-  failsOver,
-  flatten,
-  hasPrimaryAndReplicas,
-  isListStep,
-  makesCalls,
-  type Part,
-  partsOfKind,
-  type Step,
-  takeoverNeedsMajority,
-} from '../reading/plan.ts'
+import { failsOver, hasPrimaryAndReplicas, type Part, takeoverNeedsMajority } from '../reading/parts.ts'
+import { type DesignPlan, partsOfKind } from '../reading/plan.ts'
 import { effectsNamed } from '../reading/promised-steps.ts'
+import { flatten, isListStep, makesCalls, type Step } from '../reading/steps.ts'
 
 /** The sentence with the names of the parts, or nothing if there are no such parts. */
 const about = (parts: readonly Part[], sentence: (names: string) => string): readonly string[] =>
@@ -49,12 +40,12 @@ export const assumptionsOf = (plan: DesignPlan, { promises }: Pick<Demands, 'pro
       names => `Repeating an add or a take changes nothing in ${names}, so it has to be idempotent.`,
     ),
     ...about(
-      targetsOf(({ action, key }) => action === 'call' && key),
+      targetsOf(step => step.action === 'call' && step.key),
       names =>
         `A repeat with the same key succeeds at ${names} even while the first call is running, and keys never expire. Stripe reports a conflict, replays a stored 500 for the same key, and may forget a key after 24 hours.`,
     ),
     ...about(
-      targetsOf(({ action, key, steps }) => action === 'invoke' && key && steps.length === 0),
+      targetsOf(step => step.action === 'invoke' && step.key && step.steps.length === 0),
       names => `A repeat with the same key does nothing new at ${names}.`,
     ),
     ...about(

@@ -6,7 +6,9 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { maxBy, sum } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import { behind, distanceMsOf, handlesFailure, type Machine, type Part, type Step } from '../reading/plan.ts'
+import type { Machine, Part } from '../reading/parts.ts'
+import { behind, distanceMsOf, findStep } from '../reading/plan.ts'
+import { handlesFailure, type Step } from '../reading/steps.ts'
 import { type Period, spansToPart, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import {
@@ -205,7 +207,7 @@ const causeOfGivingUp = (inquiry: Inquiry, span: Span): Diagnosis | undefined =>
   const { run } = inquiry
   const excused = notesOf(span, NOTE_TEXTS.goesWithout).map(({ data }) => data.step)
   const failure = notesOf(span, NOTE_TEXTS.stepFails).findLast(({ data }) => !excused.includes(data.step))
-  const step = run.plan.steps.get(String(failure?.data.step))
+  const step = findStep(run.plan, failure?.data.step)
   if (failure === undefined || step === undefined) return undefined
   const decisive = decisiveTryOf(span.children.filter(child => child.step === step))
   return decisive ? blame(inquiry, decisive, endUsOf(decisive)) : causeOfOpenBreaker(inquiry, span, step, failure.atUs)

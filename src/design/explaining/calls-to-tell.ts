@@ -2,7 +2,7 @@
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import type { Breach } from '../judging/harm.ts'
-import { flatten, isGroup, type Step } from '../reading/plan.ts'
+import { flatten, isGroup, stockOf, stopsIfDone } from '../reading/steps.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { membersOf } from '../running/records.ts'
 import {
@@ -96,18 +96,18 @@ const tookLong = (focus: Focus, span: Span): boolean => {
 }
 
 const hasPromisedStep = ({ breach, promisedNames }: Focus, { step }: Span): boolean =>
-  flatten([step as Step]).some(
+  step !== null &&
+  flatten([step]).some(
     ({ name, action }) => promisedNames.includes(name) && (action !== 'read' || breach?.kind === 'stale-read'),
   )
 
 const hasBlamedStep = ({ breach, cause, trace }: Focus, span: Span): boolean => {
+  if (span.step === null) return false
   // The record of a `stopIfDone` explains what a repeat finds.
   const guards = trace.request.allSteps.filter(
-    step => step.stopIfDone && (breach?.kind === 'repeat' || step === cause?.step),
+    step => stopsIfDone(step) && (breach?.kind === 'repeat' || step === cause?.step),
   )
-  return flatten([span.step as Step]).some(
-    step => step === cause?.step || guards.some(({ name }) => name === step.name),
-  )
+  return flatten([span.step]).some(step => step === cause?.step || guards.some(({ name }) => name === step.name))
 }
 
 const hasBlamedJob = (focus: Focus, { step }: Span): boolean =>
@@ -115,7 +115,7 @@ const hasBlamedJob = (focus: Focus, { step }: Span): boolean =>
 
 const foundNoneLeft = ({ step, parent }: Span): boolean =>
   step !== null &&
-  flatten([step]).some(({ stock }) => stock > 0) &&
+  flatten([step]).some(each => stockOf(each) !== null) &&
   parent?.notes.some(({ data }) => data.left === 0) === true
 
 const matters = (focus: Focus, span: Span): boolean =>

@@ -6,25 +6,13 @@ import { formatDuration } from '#/engine/kernel/time.ts'
 import { capitalise } from '#/engine/lab/story/sentence.ts'
 import { cacheTimeoutMsOf } from '../compiling/machine-setup.ts'
 import { type Share, timedStepNameOf, withinMsOf } from '../judging/shares.ts'
-import type { AimedFaultKind, Day, Demands } from '../reading/demands.ts'
-import { derivedFaultOf } from '../reading/demands.ts'
-import {
-  type Clients,
-  carrierOf,
-  type Database,
-  type DesignPlan,
-  type Part,
-  partOf,
-  patienceMsOf,
-  primaryWordOf,
-  type Queue,
-  replicationOf,
-  requestOf,
-  type Step,
-  takeoverNeedsMajority,
-} from '../reading/plan.ts'
+import { type AimedFaultKind, type Day, type Demands, derivedFaultOf } from '../reading/demands.ts'
+import type { Clients, Database, Part, Queue } from '../reading/parts.ts'
+import { primaryWordOf, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
+import { type DesignPlan, partOf, patienceMsOf, requestOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
+import { carrierOf, type Step, stopsIfDone } from '../reading/steps.ts'
 
 /** A part's capacity or latency, in a few words. */
 export const describePart = (part: Part): string => {
@@ -187,19 +175,19 @@ export const describeDay = (design: Design, day: Day, tellsLength = true): strin
   ].join(' ')
 
 const describeAction = (step: Step): string => {
-  const { action, name, at, stock, atomic, steps } = step
+  const { action, name, at, steps } = step
   const part = at.called
   switch (action) {
     case 'enqueue':
       return `put a job into ${carrierOf(step) === step ? '' : 'the outbox for '}${part}${steps.length > 0 ? ` (${describeList(steps)})` : ''}`
     case 'add':
-      return atomic
+      return step.atomic
         ? `add an item to the ${name} in ${part}`
         : `read the ${name} from ${part}, and write it back with one more item`
     case 'take':
-      return atomic
-        ? `have ${part} take one ${name}, if one is left of the usual stock of ${stock}`
-        : `read from ${part} whether one ${name} is left of the usual stock of ${stock}, and if so write that it is taken`
+      return step.atomic
+        ? `have ${part} take one ${name}, if one is left of the usual stock of ${step.stock}`
+        : `read from ${part} whether one ${name} is left of the usual stock of ${step.stock}, and if so write that it is taken`
     case 'call':
     case 'invoke':
       return `${name} at ${part}${steps.length > 0 ? ` (${describeList(steps)})` : ''}`
@@ -225,7 +213,7 @@ const describeStep = (step: Step): string => {
   let text = describeAction(step)
   if (step.otherwise.length > 0) text += `, or else (${describeList(step.otherwise)})`
   if (step.optional) text += ' if possible'
-  if (step.stopIfDone) text += ', and stop if it was there'
+  if (stopsIfDone(step)) text += ', and stop if it was there'
   if (step.undo) text += ` (undo: ${step.undo.undoes?.called})`
   return text
 }

@@ -1,7 +1,7 @@
 // Finds the cause of each kind of harm.
 import { assertNever } from '#/engine/kernel/assert-never.ts'
 import type { Harm } from '../judging/harm.ts'
-import { jobsAround, type Step } from '../reading/plan.ts'
+import { jobsAround, type Step } from '../reading/steps.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import { isPoisonCrash } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -14,7 +14,7 @@ import { causeOfDelay, causeOfLateStep, causeOfUnfinished, causeOfUnserved } fro
 import { causeOfStaleRead } from './stale-causes.ts'
 
 const causeOfEarlyAnswer = (trace: RequestTrace, step: Step): Diagnosis => {
-  const queue = jobsAround(step).at(-1)?.parent?.at
+  const queue = jobsAround(step).at(-1)?.parent.at
   if (queue) return { mechanism: 'answered-too-early', part: queue, step }
   // The step that was given up may be a call around this one.
   const span = callsFor(trace, step).at(-1)

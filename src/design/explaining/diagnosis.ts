@@ -1,7 +1,8 @@
 // Why a request was not served, or why a promise about it was broken.
 
 import type { Harm } from '../judging/harm.ts'
-import type { Machine, Part, Step } from '../reading/plan.ts'
+import type { Machine, Part } from '../reading/parts.ts'
+import type { Step } from '../reading/steps.ts'
 import type { Span, Stamp } from '../running/spans.ts'
 import type { Mechanism } from './mechanisms.ts'
 

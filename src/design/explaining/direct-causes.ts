@@ -5,15 +5,8 @@ import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import {
-  type Database,
-  distanceMsOf,
-  failsOver,
-  isReplicated,
-  type Machine,
-  type Part,
-  replicationOf,
-} from '../reading/plan.ts'
+import { type Database, failsOver, isReplicated, type Machine, type Part, replicationOf } from '../reading/parts.ts'
+import { distanceMsOf } from '../reading/plan.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'

@@ -3,8 +3,10 @@ import { parseRequestId } from '#/engine/kernel/ids.ts'
 import type { Json } from '#/engine/kernel/json.ts'
 import type { Breach, Harm } from '../judging/harm.ts'
 import { leavesSomething } from '../reading/effects.ts'
-import { distanceMsOf, type Machine, type Step } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import { distanceMsOf } from '../reading/plan.ts'
 import { namesIn } from '../reading/promised-steps.ts'
+import { readsRecord, type Step } from '../reading/steps.ts'
 import { idsInCall } from '../running/records.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { outputOf, type RequestTrace, type Span } from '../running/spans.ts'
@@ -75,8 +77,8 @@ const promisedNamesOf = (
 /** When the story has made its point; Infinity if it follows the request's work to the end. */
 const cutOffUsOf = (trace: RequestTrace, breach: Breach | null, cause: Diagnosis | null): number => {
   if (breach?.kind === 'stale-read') {
-    const { returned, step } = breach.read
-    return Math.max(returned?.atUs ?? 0, step?.isAwaited ? (trace.ended?.atUs ?? 0) : 0)
+    const { read, step } = breach
+    return Math.max(read.returned?.atUs ?? 0, step.isAwaited ? (trace.ended?.atUs ?? 0) : 0)
   }
   if (breach?.kind === 'too-many-deliveries' && cause?.span) return (cause.span.arrived ?? cause.span.sent).atUs
   const endsWithAnswer = breach === null && !trace.request.allSteps.some(leavesSomething)
@@ -136,8 +138,8 @@ export const versionOf = (
   step: Step,
   value: Json | undefined,
 ): 'missing' | 'new' | 'old' | 'other' => {
-  if (step.record) return value === null ? 'missing' : 'other'
-  if (harm?.kind !== 'stale-read' || harm.read.step?.name !== step.name) return 'other'
+  if (readsRecord(step)) return value === null ? 'missing' : 'other'
+  if (harm?.kind !== 'stale-read' || harm.step.name !== step.name) return 'other'
   if (value === harm.missed.op.input) return 'new'
   return value === outputOf(harm.read) ? 'old' : 'other'
 }

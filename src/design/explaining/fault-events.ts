@@ -1,7 +1,8 @@
 // The faults that matter to an excerpt. Its story and its sequence diagram both show exactly these.
 import { msToUs } from '#/engine/kernel/time.ts'
 import { periodOf } from '../faults/day-cues.ts'
-import { type Machine, type Part, partOf } from '../reading/plan.ts'
+import type { Machine, Part } from '../reading/parts.ts'
+import { partOf } from '../reading/plan.ts'
 import { isPoisonCrash, lackedMajority, primaryAt, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { type Link, type LinkCut, type SpanNote, type Stamp, type StatusChange, stampOf } from '../running/spans.ts'

@@ -1,5 +1,7 @@
 // Why a list lacks an item, or a stock was oversold.
-import { type Database, hasNoPrimary, type Machine, type Step, stepsThat } from '../reading/plan.ts'
+import { hasNoPrimary, type Machine } from '../reading/parts.ts'
+import { stepsThat } from '../reading/plan.ts'
+import type { ListStep, Step } from '../reading/steps.ts'
 import { staysUndone } from '../running/holdings.ts'
 import { copiesOf } from '../running/records.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -41,11 +43,11 @@ const causeIfUndone = (run: DesignRun, trace: RequestTrace, step: Step): Diagnos
   return undone && causeOfUndoing(run, { trace, step: undone })
 }
 
-const isReadAndWrittenBack = ({ plan }: DesignRun, { action, name }: Step): boolean =>
+const isReadAndWrittenBack = ({ plan }: DesignRun, { action, name }: ListStep): boolean =>
   stepsThat(plan, action, name).some(({ atomic }) => !atomic)
 
-export const causeOfLostItem = (run: DesignRun, trace: RequestTrace, step: Step): Diagnosis => {
-  const part = step.at as Database
+export const causeOfLostItem = (run: DesignRun, trace: RequestTrace, step: ListStep): Diagnosis => {
+  const part = step.at
   const calls = stepsLike(trace, step).flatMap(add => callsFor(trace, add))
   const wasAdded = calls.some(span => span.call.kind !== 'read' && hasWorked(span))
   const cause =
@@ -58,8 +60,13 @@ export const causeOfLostItem = (run: DesignRun, trace: RequestTrace, step: Step)
 }
 
 /** `rival` is the request that was sold the same item. Without one, the request was confirmed without getting any. */
-export const causeOfOversale = (run: DesignRun, trace: RequestTrace, step: Step, rival?: RequestTrace): Diagnosis => {
-  const part = step.at as Database
+export const causeOfOversale = (
+  run: DesignRun,
+  trace: RequestTrace,
+  step: ListStep,
+  rival?: RequestTrace,
+): Diagnosis => {
+  const part = step.at
   const undoing = causeIfUndone(run, trace, step) ?? (rival && causeIfUndone(run, rival, step))
   if (undoing) return undoing
   if (rival === undefined) {

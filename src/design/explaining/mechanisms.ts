@@ -1,6 +1,7 @@
 import { formatSentence } from '#/engine/lab/story/sentence.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
-import { type DesignPlan, type Part, partOf, primaryWordOf } from '../reading/plan.ts'
+import { type Part, primaryWordOf } from '../reading/parts.ts'
+import { type DesignPlan, partOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { BREACH_MECHANISMS } from './mechanisms/breaches.ts'

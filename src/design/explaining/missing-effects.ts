@@ -1,17 +1,10 @@
 // Why a store or a provider lacks what a request was to leave there.
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { OUTBOX_KEY } from '#/engine/protocols/queues/relay.ts'
-import {
-  carrierOf,
-  comesBefore,
-  failuresBefore,
-  flatten,
-  hasPrimaryAndReplicas,
-  jobsAround,
-  type Step,
-  undosOf,
-  withAncestors,
-} from '../reading/plan.ts'
+import { hasPrimaryAndReplicas } from '../reading/parts.ts'
+import { findStep, undosOf } from '../reading/plan.ts'
+import type { JobStart, Step } from '../reading/steps.ts'
+import { carrierOf, comesBefore, failuresBefore, flatten, jobsAround, withAncestors } from '../reading/steps.ts'
 import { staysUndone, wasUndone } from '../running/holdings.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { isPoisonJob, wasOutAt } from '../running/observations.ts'
@@ -86,7 +79,7 @@ export const causeOfLostWrite = (
 }
 
 const notedSteps = ({ plan }: DesignRun, trace: RequestTrace, text: string): readonly Step[] =>
-  notesOf(trace, text).flatMap(({ data }) => plan.steps.get(String(data.step)) ?? [])
+  notesOf(trace, text).flatMap(({ data }) => findStep(plan, data.step) ?? [])
 
 const isDone = (trace: RequestTrace, step: Step): boolean => callsFor(trace, step).some(hasWorked)
 
@@ -118,8 +111,11 @@ const stepWithForgottenUndo = ({ plan }: DesignRun, trace: RequestTrace, trigger
     })
 
 /** For a job that was stored or queued. Null if a worker got to its end. */
-const causeOfLostJob = (run: DesignRun, trace: RequestTrace, { parent, runner }: Step): Diagnosis | null => {
-  const enqueue = parent as Step
+const causeOfLostJob = (
+  run: DesignRun,
+  trace: RequestTrace,
+  { parent: enqueue, runner }: JobStart,
+): Diagnosis | null => {
   const job = jobsOf(trace).find(({ step, consumer }) => step === enqueue && consumer === runner.name)
   if (job === undefined) {
     const row = { name: OUTBOX_KEY, target: carrierOf(enqueue).target }
@@ -147,8 +143,8 @@ export const isGuardOf = (guard: Step, step: Step): boolean => {
 }
 
 /** The innermost job around a step that the request did hand over, named by its first step. */
-const handedOverJobOf = (trace: RequestTrace, step: Step): Step | undefined =>
-  jobsAround(step).find(({ parent }) => isDone(trace, parent as Step))
+const handedOverJobOf = (trace: RequestTrace, step: Step): JobStart | undefined =>
+  jobsAround(step).find(({ parent }) => isDone(trace, parent))
 
 /** For a step that was left out because a `stopIfDone` found its record. */
 const causeOfEarlyStop = (trace: RequestTrace, guard: Step, skipped: Step): Diagnosis => {
@@ -173,7 +169,7 @@ const causeOfRefusal = (
     return atStep('call-without-key', triggers[0] as Step)
   if (refusal.kind === 'sold-out' && triggers.length === 0 && handedOverJobOf(trace, step))
     return { mechanism: 'confirmed-too-early', part: refusal.part }
-  const queue = jobsAround(step).at(-1)?.parent?.at
+  const queue = jobsAround(step).at(-1)?.parent.at
   const isDeclined = refusal.kind === 'declined' && flatten([step]).includes(refusal.step)
   if (queue && isDeclined && isConfirmed(trace.op) && triggers.every(({ action }) => action === 'save'))
     return { mechanism: 'answered-too-early', part: queue, step }

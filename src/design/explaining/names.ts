@@ -1,5 +1,5 @@
 import { capitalise } from '#/engine/lab/story/sentence.ts'
-import type { Machine } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
 
 /** `europe` becomes Europe, but `us` and `eu-west` begin with abbreviations. */
 export const placeNameOf = (place: string): string =>

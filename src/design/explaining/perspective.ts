@@ -1,5 +1,5 @@
 // How the sentences about one customer's request name things.
-import type { Machine } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
 import { type Stamp, stampOf } from '../running/spans.ts'
 import { blamedDistanceMsOf, type Excerpt, type Participant } from './excerpt.ts'
 import { machineNameOf, placeNameOf } from './names.ts'

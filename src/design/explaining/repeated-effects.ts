@@ -1,10 +1,13 @@
 // Why a store or a provider has twice what a request was to leave there once.
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import { carrierOf, failuresBefore, flatten, replicationOf, type Step } from '../reading/plan.ts'
+import { replicationOf } from '../reading/parts.ts'
+import type { Step } from '../reading/steps.ts'
+import { carrierOf, failuresBefore, flatten, savesDuplicates, sendsKey, stopsIfDone } from '../reading/steps.ts'
 import { wasUndone } from '../running/holdings.ts'
 import { wasOut } from '../running/observations.ts'
 import { idsInCall } from '../running/records.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
+import type { StepSpan } from '../running/spans.ts'
 import { answerOf, callsFor, chainTo, noteOf, outcomeOf, type RequestTrace, type Span } from '../running/spans.ts'
 import { atStep, type Diagnosis } from './diagnosis.ts'
 import { causeOfLostWrite, isGuardOf, wasSkipped } from './missing-effects.ts'
@@ -32,12 +35,12 @@ const guardOf = ({ request }: RequestTrace, step: Step, first: Span, repeat: Spa
       ({ to, children }) => to.part === guard.runner && children.some(each => each.step === carrierOf(guard)),
     )
   return request.allSteps.findLast(
-    each => each.stopIfDone && isGuardOf(each, step) && checkerOf(each, repeat) !== checkerOf(each, first),
+    each => stopsIfDone(each) && isGuardOf(each, step) && checkerOf(each, repeat) !== checkerOf(each, first),
   )
 }
 
 /** Why a `stopIfDone` let the `repeat` of a step through. */
-const causeAtGuard = (run: DesignRun, trace: RequestTrace, guard: Step, repeat: Span): Diagnosis => {
+const causeAtGuard = (run: DesignRun, trace: RequestTrace, guard: Step, repeat: StepSpan): Diagnosis => {
   if (wasSkipped(run, { trace, step: guard })) return atStep('skipped-check', guard)
   const saves = trace.request.allSteps.filter(({ action, name }) => action === 'save' && name === guard.name)
   if (saves.some(save => wasUndone(run, trace, save))) return atStep('undone-too-soon', guard)
@@ -47,9 +50,9 @@ const causeAtGuard = (run: DesignRun, trace: RequestTrace, guard: Step, repeat: 
   const savedBefore = saves
     .flatMap(save => (save.target === guard.target ? callsFor(trace, save) : []))
     .filter(call => answerOf(call) === 'ok' && check && call.finished && call.finished.index < check.sent.index)
-  if (check === undefined || savedBefore.length === 0) return atStep('check-then-record', repeat.step as Step)
+  if (check === undefined || savedBefore.length === 0) return atStep('check-then-record', repeat.step)
   const [id] = idsInCall(check)
-  if (id && !savedBefore.flatMap(idsInCall).includes(id)) return atStep('retry-without-key', repeat.step as Step)
+  if (id && !savedBefore.flatMap(idsInCall).includes(id)) return atStep('retry-without-key', repeat.step)
   if (noteOf(check, NOTE_TEXTS.cacheHit)) return { mechanism: 'stale-cache', part: guard.at, step: guard }
   const loss = causeOfLostWrite(run, trace, guard, repeat.sent.atUs)
   if (loss) return { ...loss, step: guard }
@@ -78,13 +81,13 @@ export const causeOfRepeat = (run: DesignRun, trace: RequestTrace, steps: readon
   const hasNewId = again.some(call => idsInCall(call)[0] !== idsInCall(first)[0])
   if (repeat && hasNewId && (step.action !== 'invoke' || step.key)) return atStep('retry-without-key', step)
   const other = later.find(each => each.step !== step)?.step
-  const countsOnce = again.length === 0 || step.key || (step.action === 'save' && step.unique)
+  const countsOnce = again.length === 0 || sendsKey(step) || (step.action === 'save' && step.unique)
   if (other && countsOnce) return atStep(areAlternatives([step, other]) ? 'fallback-repeats' : 'repeated-step', step)
   const guard = repeat && guardOf(trace, step, first, repeat)
   const atGuard = guard && causeAtGuard(run, trace, guard, repeat)
   // Every guard can be outrun, so that is the cause only if nothing more specific is.
   if (atGuard && atGuard.mechanism !== 'check-then-record') return atGuard
-  if (!step.unique) return atStep('no-unique-constraint', step)
+  if (savesDuplicates(step)) return atStep('no-unique-constraint', step)
   const delivery = chainTo(first).findLast(({ kind }) => kind === 'delivery')
   if (delivery && outcomeOf(first) === 'ok' && wasRedeliveredEarly(run, first))
     return { mechanism: 'early-redelivery', part: delivery.from.part, step }

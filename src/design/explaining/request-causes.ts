@@ -1,5 +1,6 @@
 // The causes of whole requests and jobs that failed or were late.
-import { jobsAround, type Machine, partOf, type Step } from '../reading/plan.ts'
+import { partOf } from '../reading/plan.ts'
+import { jobsAround, type Step } from '../reading/steps.ts'
 import { type EnqueuedJob, jobsOf } from '../running/jobs.ts'
 import { hasCrashedConsumer, isPoisonCrash, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -30,7 +31,7 @@ const causeOfQueueing = (run: DesignRun, trace: RequestTrace, job: EnqueuedJob, 
   const out = [...job.step.at.machines, ...machines].find(machine => wasOut(run, machine, period))
   if (out) return withCrashes(run, causeOfOutage(run, out, period), job, toUs)
   const enqueue = trace.spans.find(({ step }) => step === job.step) as Span
-  return causeOfWait({ run }, machines[0] as Machine, enqueue, toUs)
+  return causeOfWait({ run }, machines[0], enqueue, toUs)
 }
 
 /** Why a job was not done by `untilUs`. */

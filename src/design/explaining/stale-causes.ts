@@ -3,7 +3,8 @@ import { maxBy } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import type { StaleRead } from '../judging/harm.ts'
-import { ancestorsOf, carrierOf, replicationOf, type Step } from '../reading/plan.ts'
+import { servesStaleReads } from '../reading/parts.ts'
+import { ancestorsOf, carrierOf, type Step } from '../reading/steps.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { copiesOf } from '../running/records.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -21,8 +22,11 @@ const writeStepOf = (writer: RequestTrace, read: Step): Step | undefined => {
 }
 
 /** Null unless the read came too soon, because the write had not been made yet, or never was. */
-const causeAtWriter = (run: DesignRun, { read, missed }: StaleRead, copies: readonly SpanNote[]): Diagnosis | null => {
-  const step = read.step as Step
+const causeAtWriter = (
+  run: DesignRun,
+  { step, read, missed }: StaleRead,
+  copies: readonly SpanNote[],
+): Diagnosis | null => {
   const write = writeStepOf(missed, step)
   if (write === undefined) return null
   // A database may hide a write that it has stored until it answers the writer.
@@ -34,7 +38,8 @@ const causeAtWriter = (run: DesignRun, { read, missed }: StaleRead, copies: read
   const neverWorked = !written && !isPending && (copies.length === 0 || write.isAwaited)
   if (neverWorked) return causeOfGap(run, { trace: missed, step: write })
   if (!write.isAwaited) return { mechanism: 'write-in-queue', part: step.target }
-  const isInSameTransaction = carrierOf(write) !== write && ancestorsOf(step).includes(carrierOf(write).parent as Step)
+  const isInSameTransaction =
+    carrierOf(write) !== write && ancestorsOf(step).some(each => each === carrierOf(write).parent)
   const overtakesOwnCommit = missed === read.trace && (!step.isAwaited || isInSameTransaction)
   return overtakesOwnCommit ? { mechanism: 'job-before-commit', part: step.target } : null
 }
@@ -43,8 +48,8 @@ const causeAtWriter = (run: DesignRun, { read, missed }: StaleRead, copies: read
 type Freshness = 'current' | 'lagging' | 'wrong'
 
 /** Null unless the read got its value from a cache, and the cache is to blame. */
-const causeAtCache = ({ read, missed, staleUs }: StaleRead, source: Freshness): Diagnosis | null => {
-  const { at: part, name } = read.step as Step
+const causeAtCache = ({ step, read, missed, staleUs }: StaleRead, source: Freshness): Diagnosis | null => {
+  const { at: part, name } = step
   const isHit = noteOf(read, NOTE_TEXTS.cacheHit) !== undefined
   if (part.kind !== 'cache' || !(isHit || noteOf(read, NOTE_TEXTS.coalesced))) return null
   const wasDeleted = notesOf(missed, NOTE_TEXTS.cacheInvalidation).some(
@@ -62,8 +67,7 @@ const causeAtCache = ({ read, missed, staleUs }: StaleRead, source: Freshness): 
 }
 
 export const causeOfStaleRead = (run: DesignRun, stale: StaleRead): Diagnosis => {
-  const { read, missed, older } = stale
-  const step = read.step as Step
+  const { step, read, missed, older } = stale
   const part = step.target
   // The call that the database answered. For a read from a cache, it may be another request's.
   const query = read.source ?? read
@@ -74,13 +78,12 @@ export const causeOfStaleRead = (run: DesignRun, stale: StaleRead): Diagnosis =>
     machine === copyHere?.machine && copyHere.index < index && index < answeredIndex
   if (older && copiesOf(older, step).some(overwrites)) return { mechanism: 'late-write', part }
   const cameLater = copyHere !== undefined && copyHere.index > answeredIndex
-  const readsReplicas = part.kind === 'database' && part.reads !== 'latest' && part.machines.length > 1
-  let freshness: Freshness = readsReplicas && cameLater ? 'lagging' : 'wrong'
+  let freshness: Freshness = servesStaleReads(part) && cameLater ? 'lagging' : 'wrong'
   if (copies[0] && answeredIndex < copies[0].index) freshness = 'current'
   const cause = causeAtWriter(run, stale, copies) ?? causeAtCache(stale, freshness)
   if (cause) return cause
   if (freshness === 'lagging') return { mechanism: 'replica-lag', part }
-  const isKeptApart = replicationOf(part) === 'split' && (copyHere === undefined || cameLater)
+  const isKeptApart = part.replication === 'split' && (copyHere === undefined || cameLater)
   const loss = causeOfLostWrite(run, missed, step, query.finished?.atUs)
   return loss ?? { mechanism: isKeptApart ? 'never-copied' : 'stale-copy', part }
 }

@@ -7,16 +7,9 @@ import { DECLINED, NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import type { StaleRead } from '../judging/harm.ts'
 import { isAimed } from '../reading/demands.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
-import {
-  behind,
-  type DesignPlan,
-  distanceMsOf,
-  isListStep,
-  isReadOnly,
-  type Part,
-  primaryWordOf,
-  type Step,
-} from '../reading/plan.ts'
+import { type Part, primaryWordOf } from '../reading/parts.ts'
+import { behind, type DesignPlan, distanceMsOf, findStep, isReadOnly } from '../reading/plan.ts'
+import { isListStep, type Step, sendsKey, stopsIfDone } from '../reading/steps.ts'
 import { isUncountedDelivery } from '../running/jobs.ts'
 import { wasOutAt } from '../running/observations.ts'
 import { copiesOf, idsInCall, membersOf } from '../running/records.ts'
@@ -85,14 +78,14 @@ const nameInCommit = ({ action, name, at: part }: Step, letter: string): string 
 }
 
 const tellRequest = ({ customer, trace, excerpt }: Perspective, span: Span, step: Step): string => {
-  const { action, name, at: part, key, atomic, undoes } = step
+  const { action, name, at: part, undoes } = step
   const letter = letterOf(excerpt, idsInCall(span)[0])
   const asks = `${span.from.id} asks ${part.called}`
   if (undoes) return `${asks} ${tellUndo(customer, step, undoes.called)}`
-  if (isListStep(step) && !atomic) return `${asks} for the ${name}`
+  if (isListStep(step) && !step.atomic) return `${asks} for the ${name}`
   switch (action) {
     case 'read':
-      if (step.stock > 0) return `${asks} whether ${withArticle(name)} is left`
+      if (step.stock !== null) return `${asks} whether ${withArticle(name)} is left`
       if (step.stopIfDone) return `${asks} whether ${name} ${letter} is there already`
       return step.record ? `${asks} for ${name} ${letter}` : `${asks} for the ${name}`
     case 'write':
@@ -111,7 +104,7 @@ const tellRequest = ({ customer, trace, excerpt }: Perspective, span: Span, step
       return `${span.from.id} ${puttingVerbOf(span)} ${trace.request.name} ${letter} into ${part.called}`
     default:
       action satisfies 'call' | 'invoke' | 'sequence' | 'parallel'
-      if (key) return `${asks} for the ${name}, with the key ${letter}`
+      if (sendsKey(step)) return `${asks} for the ${name}, with the key ${letter}`
       return isQuery(step) && !excerpt.breach ? `${asks} for the ${name}` : `${asks} for the ${name}, without a key`
   }
 }
@@ -175,7 +168,7 @@ const ARTICLES = { missing: 'no', new: 'the new', old: 'the old', other: 'the' }
 /** Null unless the story is about a stale read of this value, because only then does it matter which version it is. */
 const tellValue = (excerpt: Excerpt, step: Step, value: Json): string | null => {
   const { harm } = excerpt
-  const isAboutValue = harm?.kind === 'stale-read' && harm.read.step?.name === step.name
+  const isAboutValue = harm?.kind === 'stale-read' && harm.step.name === step.name
   return isAboutValue ? `${ARTICLES[versionOf(excerpt, step, value)]} ${step.name}` : null
 }
 
@@ -213,7 +206,7 @@ const tellAnswer = (perspective: Perspective, span: Span): string | null => {
       ? `${server} ${step.undoes ? 'has undone' : 'finishes'} the ${step.name}`
       : null
   if (call.kind !== 'read') return null
-  if (step.stopIfDone && to.part === step.at && outputOf(span) === null)
+  if (stopsIfDone(step) && to.part === step.at && outputOf(span) === null)
     return `${server} has no ${step.name} ${letterOf(excerpt, idsInCall(span)[0])}`
   return to.part.kind === 'database' && excerpt.harm?.kind === 'stale-read'
     ? tellQueryAnswer(perspective, span, step, excerpt.harm)
@@ -251,7 +244,7 @@ const tellList = (
     return `${machine.id} reads ${formatCount((items as Json[]).length, 'item')} from ${from}, and writes back one more for ${customer}`
   if (left === 0) return `${machine.id} hears from ${from} that it has no ${name} left`
   const share = left === 1 ? `its last ${name}` : `one of its ${formatCount(Number(left), step.name)}`
-  return step.atomic
+  return step.action === 'take' && step.atomic
     ? `${machine.id} hears from ${from} that ${customer} gets ${share}`
     : `${machine.id} reads the stock from ${from}, and gives ${customer} ${share}`
 }
@@ -279,10 +272,18 @@ const tellCacheFill = (perspective: Perspective, { step, from }: Span, note: Spa
   return `${cache} ${versionOf(excerpt, step, value) === 'missing' ? 'remembers that there is' : 'stores'} ${entry}`
 }
 
+const tellNoteOnStep = (server: string, { text }: SpanNote, step: Step): string | null => {
+  if (text === NOTE_TEXTS.breakerRefuses) return `${server} does not ask ${step.at.called}, because its breaker is open`
+  if (text === NOTE_TEXTS.stopsEarly)
+    return `${server} finds that the ${step.name} is there already, and stops with an OK`
+  if (text === NOTE_TEXTS.fallsBack) return `${server} turns to its fallback for ${nounOf(step)}`
+  return text === NOTE_TEXTS.goesWithout ? `${server} goes on without ${nounOf(step)}` : null
+}
+
 const tellNote = (perspective: Perspective, span: Span, note: SpanNote): string | null => {
   const { age, waiting } = note.data
   const server = nameOf(perspective, note.machine)
-  const step = perspective.excerpt.run.plan.steps.get(String(note.data.step))
+  const step = findStep(perspective.excerpt.run.plan, note.data.step)
   switch (note.text) {
     case NOTE_TEXTS.seesList:
       return tellList(perspective, span, note)
@@ -297,14 +298,6 @@ const tellNote = (perspective: Perspective, span: Span, note: SpanNote): string 
       return span.answer ? `${server} gives up, and answers with an error` : `${server} gives up`
     case NOTE_TEXTS.errs:
       return span.kind === 'call' ? `${server} answers with an error` : `${server} fails the job with an error`
-    case NOTE_TEXTS.breakerRefuses:
-      return `${server} does not ask ${step?.at.called}, because its breaker is open`
-    case NOTE_TEXTS.stopsEarly:
-      return `${server} finds that the ${step?.name} is there already, and stops with an OK`
-    case NOTE_TEXTS.fallsBack:
-      return `${server} turns to its fallback for ${nounOf(step as Step)}`
-    case NOTE_TEXTS.goesWithout:
-      return `${server} goes on without ${nounOf(step as Step)}`
     case NOTE_TEXTS.duplicateRecognised:
       return `${server} knows the key, and only repeats its answer`
     case NOTE_TEXTS.declines:
@@ -318,7 +311,7 @@ const tellNote = (perspective: Perspective, span: Span, note: SpanNote): string 
     case NOTE_TEXTS.cacheInvalidation:
       return `${server} invalidates its entry`
     default:
-      return null
+      return step ? tellNoteOnStep(server, note, step) : null
   }
 }
 

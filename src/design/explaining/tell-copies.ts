@@ -3,7 +3,8 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { withArticle } from '#/engine/kernel/plural.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { idInKey } from '#/engine/protocols/services/record-key.ts'
-import { behind, type Part, primaryWordOf, replicationOf } from '../reading/plan.ts'
+import { type Part, primaryWordOf, replicationOf } from '../reading/parts.ts'
+import { behind } from '../reading/plan.ts'
 import { type StoreChange, storeChangesOf } from '../running/records.ts'
 import { type Copy, notesOf } from '../running/spans.ts'
 import { type Excerpt, letterOf } from './excerpt.ts'
@@ -42,7 +43,7 @@ type ActionWithoutWrite = 'read' | 'call' | 'invoke' | 'enqueue' | 'invalidate' 
 
 const tellStored = (perspective: Perspective, { note: { machine, data, index }, step }: StoreChange): string | null => {
   const { customer, trace, excerpt } = perspective
-  const { name, undoes, action, atomic } = step
+  const { name, undoes, action } = step
   if (machine.part.kind === 'provider')
     return `${machine.part.called} ${undoes ? `makes the ${undoes.called}` : `${machine.part.verb} the ${name}`}`
   if (undoes)
@@ -53,9 +54,10 @@ const tellStored = (perspective: Perspective, { note: { machine, data, index }, 
     const isMissed = excerpt.harm?.kind === 'stale-read' && excerpt.harm.missed === trace
     return `${stores} ${isMissed ? 'the new' : `${customer}'s`} ${name}`
   }
-  if (action === 'add') return `${stores} ${customer}'s ${atomic ? 'item' : `version of the ${name}`}`
+  if (action === 'add') return `${stores} ${customer}'s ${step.atomic ? 'item' : `version of the ${name}`}`
   action satisfies 'take' | ActionWithoutWrite
-  if (!atomic) return `${stores} the sale to ${customer}`
+  if (action !== 'take') return null
+  if (!step.atomic) return `${stores} the sale to ${customer}`
   // The answer to an atomic `take` is told instead if it arrives, because it says whether an item was left.
   const isAnswered = notesOf(trace, NOTE_TEXTS.seesList).some(seen => seen.data.name === name && seen.index > index)
   if (isAnswered && !tellsReplicas(excerpt, machine.part)) return null

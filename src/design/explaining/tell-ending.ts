@@ -8,7 +8,8 @@ import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { workerSecondsOf } from '../judging/backlogs.ts'
 import type { Harm } from '../judging/harm.ts'
 import { isEffect } from '../reading/effects.ts'
-import { type Step, undosOf } from '../reading/plan.ts'
+import { undosOf } from '../reading/plan.ts'
+import type { Step } from '../reading/steps.ts'
 import { countHeld, staysUndone } from '../running/holdings.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { chainTo, noteOf, type Span } from '../running/spans.ts'
@@ -40,12 +41,12 @@ const tellForecast = ({ spans, last }: HarmOfKind<'pile-up'>): string | null => 
   return `Nothing has had to wait here yet, but each ${work} like this keeps a worker busy for ${time}, so the workers run out.`
 }
 
-const tellStaleRead = ({ promise, read, staleUs, trace }: HarmOfKind<'stale-read'>, customer: string): string => {
+const tellStaleRead = ({ promise, step, staleUs, trace }: HarmOfKind<'stale-read'>, customer: string): string => {
   if ('freshMs' in promise) {
     const roundedUpMs = staleUs < 1e6 ? Math.ceil(staleUs / 1000) : 100 * Math.ceil(staleUs / 1e5)
     return `That answer had been out of date for ${formatDuration(roundedUpMs)}.`
   }
-  const { name, record } = read.step as Step
+  const { name, record } = step
   if (!record) return `${customer} sees the ${name} as it was before this ${trace.request.name}.`
   return `${customer} finds no ${name}, ${staleUs < 0 ? 'because it is read before it is saved' : 'although it has been confirmed'}.`
 }

@@ -1,7 +1,7 @@
 import { assertNever } from '#/engine/kernel/assert-never.ts'
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import { formatDuration } from '#/engine/kernel/time.ts'
-import { isReplicated, primaryWordOf } from '../reading/plan.ts'
+import { isReplicated, primaryWordOf } from '../reading/parts.ts'
 import type { FaultEvent, Minority } from './fault-events.ts'
 import { machineNameOf, placeNameOf } from './names.ts'
 

@@ -6,18 +6,11 @@ import { sum } from '#/engine/kernel/sum.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { type Demands, freshMsOf, isAboutReads } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
-import {
-  type DesignPlan,
-  flatten,
-  type Machine,
-  patienceMsOf,
-  requestOf,
-  type Step,
-  servesStaleReads,
-  stepsThat,
-} from '../reading/plan.ts'
+import { type Machine, servesStaleReads } from '../reading/parts.ts'
+import { type DesignPlan, patienceMsOf, requestOf, stepsThat } from '../reading/plan.ts'
 import { type ReadAndWrite, readsAndWritesOf, readsOwnWrite } from '../reading/promised-steps.ts'
 import { longestMsOf } from '../reading/step-times.ts'
+import { flatten, type Step, stopsIfDone, withAction } from '../reading/steps.ts'
 import { raceScenarios } from './aimed-races.ts'
 import { staleReadScenarios } from './aimed-reads.ts'
 import { AIMED_DAY, AMPLE_STOCK_DAY, aimedScenario, FULL_STOCK_DAY, GAP_MS } from './aimed-scenario.ts'
@@ -32,18 +25,18 @@ import { strikeScenarios } from './strike-scenarios.ts'
 const DEFAULT_REPLACEMENT_MS = 5000
 
 const longestOutageMsOf = (aim: Aim, steps: readonly Step[]): number =>
-  Math.max(...steps.flatMap(({ target }) => target.machines.slice(0, 1)).map(aim.replacementMsOf)) + 2 * RESTART_MS
+  Math.max(...steps.map(({ target }) => aim.replacementMsOf(target.machines[0]))) + 2 * RESTART_MS
 
 /** If such a step fails, the request takes a fallback, or no longer notices that it is a repeat. */
 const changesPath = (step: Step): boolean =>
-  step.otherwise.length > 0 || (step.optional && flatten([step]).some(({ stopIfDone }) => stopIfDone))
+  step.otherwise.length > 0 || (step.optional && flatten([step]).some(stopsIfDone))
 
 function* requestScenarios(aim: Aim, request: string): Sliced<readonly Scenario[]> {
   const { plan } = aim
   const atMs = openingMsOf(plan)
   const { allSteps } = requestOf(plan, request)
   // An item that a database has forgotten does harm only when the next customer buys it.
-  const takes = allSteps.filter(({ action }) => action === 'take')
+  const takes = withAction(allSteps, 'take')
   const others: Cue[] = []
   if (takes[0] !== undefined) {
     const { doneMs } = yield* timingOf(plan, takes[0])

@@ -1,7 +1,9 @@
 // Runs in which two customers change the same list, or want the last item. A single request cannot expose such a race.
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
-import { type DesignPlan, isListStep, type Machine, requestOf, type Step, stepsThat } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import { type DesignPlan, requestOf, stepsThat } from '../reading/plan.ts'
+import { isListStep, type ListStep, type Step } from '../reading/steps.ts'
 import { answerOf, callsFor } from '../running/spans.ts'
 import { aimedScenario, rehearse } from './aimed-scenario.ts'
 import { faultMsOf } from './derived-days.ts'
@@ -66,7 +68,7 @@ const pairsOf = (own: readonly Customer[], rivals: readonly Customer[]): readonl
 /** The customers who can compete at a step. Times are in ms from the start of the run. */
 interface Contest {
   readonly plan: DesignPlan
-  readonly step: Step
+  readonly step: ListStep
   readonly pairs: readonly Pair[]
   /** The earliest moment at which every customer can be at the step. */
   readonly startMs: number
@@ -115,7 +117,7 @@ const splitsIn = (contest: Contest): readonly Scenario[] => {
       .flatMap(pair => [0, takenOverMs].map(ms => sendPair(contest, pair, ms, takenOverMs)))
       .map(sends => aimedScenario([...separate(inside, outside), ...sends], [dayIdOf('isolate', place), ...cuts]))
   })
-  const [first, ...others] = step.at.machines as [Machine, ...Machine[]]
+  const [first, ...others] = step.at.machines
   if (others.length === 0) return partitions
   const loss = [
     ...separate([first], others),
@@ -129,7 +131,7 @@ const splitsIn = (contest: Contest): readonly Scenario[] => {
   ]
 }
 
-function* scenariosAt({ plan, kinds }: Aim, step: Step): Sliced<readonly Scenario[]> {
+function* scenariosAt({ plan, kinds }: Aim, step: ListStep): Sliced<readonly Scenario[]> {
   const own = yield* customersFor(plan, step)
   const rivals: Customer[] = []
   for (const other of stepsThat(plan, step.action, step.name))

@@ -7,19 +7,10 @@ import { OUTBOX_KEY } from '#/engine/protocols/queues/relay.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { cacheTimeoutMsOf } from '../compiling/machine-setup.ts'
 import { type DataPromise, isAboutReads } from '../reading/demands.ts'
-import {
-  type Cache,
-  carrierOf,
-  type DesignPlan,
-  failsOver,
-  firstMachineOf,
-  type Machine,
-  type Part,
-  replicates,
-  type Step,
-  stepsThat,
-} from '../reading/plan.ts'
+import { type Cache, failsOver, type Part, replicates } from '../reading/parts.ts'
+import { type DesignPlan, stepsThat } from '../reading/plan.ts'
 import { readsOf, writesOf } from '../reading/promised-steps.ts'
+import { carrierOf, type ReadStep, type Step } from '../reading/steps.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import type { Span } from '../running/spans.ts'
 import { AMPLE_STOCK_DAY, aimedScenario, GAP_MS, REPLICATION_LAG_MS, rehearse } from './aimed-scenario.ts'
@@ -47,7 +38,7 @@ import { type Timing, timingOf } from './step-timing.ts'
 /** A write and a read of one value, with the timing of each when it is undisturbed. */
 interface Race {
   readonly write: Step
-  readonly read: Step
+  readonly read: ReadStep
   readonly writing: Timing
   readonly reading: Timing
   /** Sends the reads that the promises judge, for a write that was confirmed at this time. */
@@ -77,7 +68,7 @@ function* lateFills(plan: DesignPlan, cues: readonly Cue[]): Sliced<readonly (re
 
 /** If a write waits for some replicas, all of them lagging only slows it down. So each also lags by itself. */
 const lagsOf = (plan: DesignPlan, database: Part): readonly Cue[] => {
-  const [first, ...replicas] = database.machines as [Machine, ...Machine[]]
+  const [first, ...replicas] = database.machines
   const waitsForSome = replicates('semi-synchronous', 'majority', 'leaderless')(database)
   const alone = waitsForSome && replicas.length > 1 ? replicas.map(replica => [replica]) : []
   return (replicas.length === 0 ? [] : [replicas, ...alone]).map(behind =>
@@ -94,8 +85,8 @@ function* thawsOf(
   { write, read, writing, reading, checksAfter }: Race,
 ): Sliced<readonly (readonly Cue[])[]> {
   const { target, primary } = read
-  if (target.kind !== 'database' || !failsOver(target) || target.reads === 'latest' || primary) return []
-  const frozen = firstMachineOf(target)
+  if (!failsOver(target) || target.reads === 'latest' || primary) return []
+  const frozen = target.machines[0]
   const freeze = after(openingMsOf(plan), pause(frozen))
   const { takeovers } = yield* rehearse(plan, [
     freeze,

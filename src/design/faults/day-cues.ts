@@ -7,7 +7,8 @@ import { openingMsOf, STRATEGY_NAMES } from '../compiling/compile-plan.ts'
 import { eventCostMsOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
 import { type Day, type DayFault, isDerived, subjectsOf } from '../reading/demands.ts'
-import { type DesignPlan, type Machine, machinesIn, partOf, partsOfKind, type Queue } from '../reading/plan.ts'
+import type { Machine, Queue } from '../reading/parts.ts'
+import { consumersOf, type DesignPlan, machinesIn, partOf, partsOfKind } from '../reading/plan.ts'
 import {
   after,
   atStart,
@@ -44,15 +45,15 @@ const poisonCues = (
 ): readonly Cue[] => {
   const queue = partOf(plan, poison) as Queue
   const sender = [...plan.requests.values()].find(({ allSteps }) => allSteps.some(({ at }) => at === queue))
-  const client = sender?.clients.machines[0]?.id
+  const client = sender?.clients.machines[0].id
   const takes = (machine: Machine, { cause }: TraceEvent, history: History): boolean =>
     cause.type === 'deliver' &&
     cause.node === machine.id &&
     cause.message.from === poison &&
     contentOf(cause.message)?.t === 'deliver' &&
     cause.message.info.op === history.filter(op => op.client === client && op.kind === 'write')[nth - 1]?.id
-  return queue.consumers
-    .flatMap(name => partOf(plan, name).machines)
+  return consumersOf(plan, queue)
+    .flatMap(({ machines }) => machines)
     .map(machine => ({
       when: { holds: (event, history) => takes(machine, event, history), repeats: true },
       acts: [crash(machine)],

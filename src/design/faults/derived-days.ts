@@ -7,18 +7,9 @@ import { sum } from '#/engine/kernel/sum.ts'
 import { formatDuration } from '#/engine/kernel/time.ts'
 import { ELECTION_SHARE, heartbeatMsOf } from '../compiling/machine-setup.ts'
 import type { Day, DayFault } from '../reading/demands.ts'
-import {
-  carrierOf,
-  type DesignPlan,
-  failsOver,
-  machinesIn,
-  type Part,
-  partsOfKind,
-  patienceMsOf,
-  requestOf,
-  servesStaleReads,
-  type Wire,
-} from '../reading/plan.ts'
+import { failsOver, type Part, servesStaleReads } from '../reading/parts.ts'
+import { type DesignPlan, machinesIn, partsOfKind, patienceMsOf, requestOf, type Wire } from '../reading/plan.ts'
+import { carrierOf, withAction } from '../reading/steps.ts'
 import { type DayVerb, dayIdOf } from './scenario.ts'
 import { SLOWDOWN } from './slow-acts.ts'
 
@@ -96,7 +87,7 @@ interface DayOutline {
 
 /** A request that finds a stock empty skips its later steps, so a fault that came after the sale would test nothing. */
 const topUpsOf = (plan: DesignPlan, forMs: number): readonly (readonly [item: string, count: number])[] => {
-  const takes = [...plan.steps.values()].filter(({ action, undoes }) => action === 'take' && undoes === null)
+  const takes = withAction(plan.steps.values(), 'take').filter(({ undoes }) => undoes === null)
   return [...groupBy(takes, ({ name }) => name)].flatMap(([item, steps]) => {
     const perMs = sum(steps.map(({ request }) => requestOf(plan, request).perS)) / 1000
     const runsOut = steps[0].stock < perMs * (BEFORE_FAULT_MS + forMs)

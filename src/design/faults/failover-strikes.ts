@@ -1,6 +1,7 @@
 // Faults in which a database loses its primary just after it has confirmed a write.
 import { relayOptions } from '#/engine/protocols/queues/relay.ts'
-import { carrierOf, confirmsAlone, isReplicated, type Machine } from '../reading/plan.ts'
+import { confirmsAlone, isReplicated, type Machine } from '../reading/parts.ts'
+import { carrierOf, stopsIfDone } from '../reading/steps.ts'
 import { answerOf, chainTo, type RequestTrace, type Span } from '../running/spans.ts'
 import { REPLICATION_LAG_MS } from './aimed-scenario.ts'
 import {
@@ -119,7 +120,7 @@ export const failoversOf = (aim: Aim, span: Span): readonly Strike[] => {
 export const fragileMarkersOf = ({ kinds }: Aim, { request: { allSteps }, spans }: RequestTrace): readonly Span[] => {
   const markers = allSteps.filter(
     ({ action, name, target }) =>
-      action === 'save' && confirmsAlone(target) && allSteps.some(guard => guard.stopIfDone && guard.name === name),
+      action === 'save' && confirmsAlone(target) && allSteps.some(guard => stopsIfDone(guard) && guard.name === name),
   )
   return (kinds.includes('failovers') ? markers : []).flatMap(
     marker =>

@@ -1,12 +1,13 @@
 // The failures that send a request down another path, such as a fallback or an undo: a decline, an empty stock, an
 // error, or lost answers.
 import { fieldsOf } from '#/engine/kernel/fields-of.ts'
+import { groupBy } from '#/engine/kernel/group-by.ts'
 import type { TraceEvent } from '#/engine/kernel/trace.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { STRATEGY_NAMES } from '../compiling/compile-plan.ts'
 import type { Day } from '../reading/demands.ts'
-import { failuresBefore, handlesFailure, type Step, stepsToFail } from '../reading/plan.ts'
-import type { RequestTrace, Span } from '../running/spans.ts'
+import { failuresBefore, handlesFailure, type Step, stepsToFail } from '../reading/steps.ts'
+import { hasStep, type RequestTrace, type StepSpan } from '../running/spans.ts'
 import { AIMED_DAY } from './aimed-scenario.ts'
 import { afterEvent, atStart, type Cue, dayIdOf, type ScenarioAct, setLoss, setStrategy } from './scenario.ts'
 import type { Aim, Strike } from './strike.ts'
@@ -36,8 +37,7 @@ export const detourTo = (...steps: readonly Step[]): Detour => {
 
 /** Switches a fault on at a step's first call, and off when the step has used up its retries. */
 const untilItFails = (
-  { sent }: Span,
-  { id }: Step,
+  { sent, step: { id } }: StepSpan,
   on: readonly ScenarioAct[],
   off: readonly ScenarioAct[],
 ): readonly Cue[] => {
@@ -48,13 +48,13 @@ const untilItFails = (
   return [afterEvent(sent.index, on, { when: { holds }, acts: off })]
 }
 
-const errorAt = (span: Span, step: Step): Fork => ({
-  at: span.sent,
-  cues: untilItFails(span, step, setStrategy(step.at, STRATEGY_NAMES.fails(step)), setStrategy(step.at, null)),
-  faultIds: [dayIdOf('error', step.at)],
-})
+const errorAt = (span: StepSpan): Fork => {
+  const { at: part } = span.step
+  const cues = untilItFails(span, setStrategy(part, STRATEGY_NAMES.fails(span.step)), setStrategy(part, null))
+  return { at: span.sent, cues, faultIds: [dayIdOf('error', part)] }
+}
 
-const refusalsAt = ({ sent }: Span, step: Step): readonly Fork[] => {
+const refusalsAt = ({ sent, step }: StepSpan): readonly Fork[] => {
   const { action, target, steps, undoes } = step
   if (undoes !== null) return []
   if (action === 'take' || (action === 'commit' && steps.some(member => member.action === 'take')))
@@ -65,30 +65,28 @@ const refusalsAt = ({ sent }: Span, step: Step): readonly Fork[] => {
     : []
 }
 
-const firstCallsOf = ({ spans }: RequestTrace): readonly Span[] =>
-  spans.filter(
-    (span, index) =>
-      span.from.part === span.step?.runner && spans.findIndex(({ step }) => step === span.step) === index,
+const firstCallsOf = ({ spans }: RequestTrace): readonly StepSpan[] =>
+  [...groupBy(spans.filter(hasStep), ({ step }) => step)].flatMap(([{ runner }, [first]]) =>
+    first.from.part === runner ? first : [],
   )
 
-export const refusalForksOf = (trace: RequestTrace): readonly Fork[] =>
-  firstCallsOf(trace).flatMap(span => refusalsAt(span, span.step as Step))
+export const refusalForksOf = (trace: RequestTrace): readonly Fork[] => firstCallsOf(trace).flatMap(refusalsAt)
 
 /** An error, and any decline or empty stock, at each step that the request reached. */
 export const forksAt = ({ kinds }: Aim, trace: RequestTrace): readonly Fork[] =>
   firstCallsOf(trace).flatMap(span => [
-    ...(kinds.includes('declines') ? refusalsAt(span, span.step as Step) : []),
-    ...(kinds.includes('errors') ? [errorAt(span, span.step as Step)] : []),
+    ...(kinds.includes('declines') ? refusalsAt(span) : []),
+    ...(kinds.includes('errors') ? [errorAt(span)] : []),
   ])
 
 /** A step takes effect, but the answers to all its tries are lost. That misleads whatever handles its failure. */
 export const lostAnswersOfAllTries = ({ kinds }: Aim, trace: RequestTrace): readonly Strike[] => {
   const isHandled = trace.request.allSteps.some(step => handlesFailure(step) || step.undo)
   return (isHandled && kinds.includes('lost-answers') ? firstCallsOf(trace) : []).flatMap(span => {
-    const step = span.step as Step
+    const { step } = span
     if (step.retries === 0 || step.action === 'read') return []
     const lose = (loss: number): readonly ScenarioAct[] => [setLoss(step.at.machines, [span.from], loss)]
     const faultIds = [dayIdOf('lossy', step.runner, step.at)]
-    return { at: span.sent, cues: untilItFails(span, step, lose(1), lose(0)), faultIds }
+    return { at: span.sent, cues: untilItFails(span, lose(1), lose(0)), faultIds }
   })
 }

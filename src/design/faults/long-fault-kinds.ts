@@ -1,7 +1,7 @@
 // The kinds of fault that can be made to last for any time.
-import type { DataPromise, Day, DayFault } from '../reading/demands.ts'
-import { derivedFaultOf } from '../reading/demands.ts'
-import { type DesignPlan, hasPrimaryAndReplicas, type Machine, type Part } from '../reading/plan.ts'
+import { type DataPromise, type Day, type DayFault, derivedFaultOf } from '../reading/demands.ts'
+import { hasPrimaryAndReplicas, type Machine, type Part } from '../reading/parts.ts'
+import type { DesignPlan } from '../reading/plan.ts'
 import type { Span } from '../running/spans.ts'
 import { AIMED_DAY } from './aimed-scenario.ts'
 import { type FaultSwitch, switchOf } from './day-cues.ts'

@@ -7,17 +7,11 @@ import { MINUTE_MS, SECOND_MS } from '#/engine/kernel/time.ts'
 import { nearestFirst, spreadsReads } from '../compiling/app-steps.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { type DataPromise, type Day, type Demands, freshMsOf, isAboutReads } from '../reading/demands.ts'
-import {
-  type DesignPlan,
-  firstMachineOf,
-  hasNoPrimary,
-  type Machine,
-  patienceMsOf,
-  requestOf,
-  type Step,
-} from '../reading/plan.ts'
+import { hasNoPrimary, type Machine } from '../reading/parts.ts'
+import { type DesignPlan, patienceMsOf, requestOf } from '../reading/plan.ts'
 import { type ReadAndWrite, readsAndWritesOf, readsOwnWrite } from '../reading/promised-steps.ts'
 import { longestMsOf, longestWorkMsOf } from '../reading/step-times.ts'
+import type { ReadStep } from '../reading/steps.ts'
 import { chainTo, type Span } from '../running/spans.ts'
 import { struckRequestsOf } from './aimed-faults.ts'
 import { AIMED_DAY, AMPLE_STOCK_DAY, aimedScenario, firstTraceOf, GAP_MS, rehearse } from './aimed-scenario.ts'
@@ -159,10 +153,10 @@ function* faultsAlong(
 }
 
 /** A cache asks the replicas in turn. After these reads, whose entries have expired by then, it is this one's turn. */
-const warmUpOf = (plan: DesignPlan, read: Step, replica: Machine | undefined, readMs: number) => {
+const warmUpOf = (plan: DesignPlan, read: ReadStep, replica: Machine | undefined, readMs: number) => {
   const { at, target, request } = read
   if (at.kind !== 'cache' || replica === undefined || !spreadsReads(target)) return { cues: [], takesMs: 0 }
-  const order = nearestFirst(plan, firstMachineOf(at), target)
+  const order = nearestFirst(plan, at.machines[0], target)
   // The first miss goes to the second machine.
   const turns = (order.indexOf(replica) + order.length - 1) % order.length
   const turnMs = at.ttlMs + readMs + GAP_MS
@@ -237,7 +231,7 @@ function* faultsOfRead(scope: LongFaultScope, untimed: ReadAndWrite): Sliced<rea
   const replicas = canLag ? store.machines.slice(hasNoPrimary(store) ? 0 : 1) : []
   // A former primary is out of date only once its successor has confirmed a write.
   const delaysMs = [...new Set([0, detectionMsOf(plan, store)])]
-  const splits = store.machines.length > 1 ? [...faultKindsOfPlaces(plan, days), freezeOf(firstMachineOf(store))] : []
+  const splits = store.machines.length > 1 ? [...faultKindsOfPlaces(plan, days), freezeOf(store.machines[0])] : []
   const faultBefore = (kind: LongFaultKind, turn: number, delayMs: number, replica?: Machine): AdjustableFault =>
     adjustableFaultOf(scope, kind, faultThenWrite(plan, pair, turn, delayMs, replica))
   return [

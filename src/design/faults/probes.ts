@@ -1,15 +1,15 @@
 // The reads with which a run checks a promise about freshness, on top of its other requests.
 import { openingMsOf } from '../compiling/compile-plan.ts'
-import type { DataPromise, Day, ReadPromise } from '../reading/demands.ts'
-import { isDerived } from '../reading/demands.ts'
-import { type DesignPlan, requestOf, type Step } from '../reading/plan.ts'
+import { type DataPromise, type Day, isDerived, type ReadPromise } from '../reading/demands.ts'
+import { type DesignPlan, requestOf } from '../reading/plan.ts'
 import { readsOf, writesOf } from '../reading/promised-steps.ts'
+import type { ReadStep } from '../reading/steps.ts'
 import { GAP_MS } from './aimed-scenario.ts'
 import { after, type Cue, send } from './scenario.ts'
 
 /** One read from each client, and enough of them to meet every replica in turn. */
-export const readsAt = (plan: DesignPlan, { request, target }: Step, atMs: number): readonly Cue[] => {
-  const replicas = target.kind === 'database' && target.reads === 'any' ? target.machines.length : 1
+export const readsAt = (plan: DesignPlan, { request, target }: ReadStep, atMs: number): readonly Cue[] => {
+  const replicas = target.reads === 'any' ? target.machines.length : 1
   const count = replicas * requestOf(plan, request).clients.machines.length
   return Array.from({ length: count }, (_, turn) => after(atMs, send(plan, request, turn)))
 }

@@ -7,7 +7,8 @@ import type { SimAction } from '#/engine/sim/spec.ts'
 import { setupOf } from '../compiling/machine-setup.ts'
 import { contentOf, type TracedMessage } from '../compiling/traced-protocol.ts'
 import type { Day } from '../reading/demands.ts'
-import { type DesignPlan, type Machine, type Part, requestOf } from '../reading/plan.ts'
+import type { Machine, MachineGroup, Part } from '../reading/parts.ts'
+import { type DesignPlan, requestOf } from '../reading/plan.ts'
 
 export type ScenarioAct =
   | SimAction
@@ -154,5 +155,5 @@ export const sidesAround = (
 ]
 
 /** Null ends the strategy. */
-export const setStrategy = ({ machines }: Pick<Part, 'machines'>, strategy: string | null): readonly ScenarioAct[] =>
+export const setStrategy = ({ machines }: MachineGroup, strategy: string | null): readonly ScenarioAct[] =>
   machines.map(({ id }) => ({ act: 'byzantine', node: id, strategy }))

@@ -4,7 +4,8 @@ import { latencyOf } from '../compiling/compile-plan.ts'
 import { burstOf, eventCostMsOf } from '../compiling/machine-setup.ts'
 import { type Day, isDerived } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, type DesignPlan, hasPrimaryAndReplicas, type Machine, type Part } from '../reading/plan.ts'
+import { type App, hasPrimaryAndReplicas, type Part } from '../reading/parts.ts'
+import type { DesignPlan } from '../reading/plan.ts'
 import { linksBetween, reconfigure, type ScenarioAct } from './scenario.ts'
 
 export const SLOWDOWN = 10
@@ -17,8 +18,8 @@ export const lagActs = (
 ): readonly ScenarioAct[] =>
   replicas.map(replica => ({
     act: 'link',
-    links: linksBetween([first as Machine], [replica]),
-    set: { latencyMs: ms ?? latencyOf(plan, first as Machine, replica) },
+    links: linksBetween([first], [replica]),
+    set: { latencyMs: ms ?? latencyOf(plan, first, replica) },
   }))
 
 /** Holds up what a part sends to other parts, without limiting how much it can send. */

@@ -1,6 +1,7 @@
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
-import type { DesignPlan, Step } from '../reading/plan.ts'
+import type { DesignPlan } from '../reading/plan.ts'
+import type { Step } from '../reading/steps.ts'
 import { copiesOf } from '../running/records.ts'
 import { callsFor, type Stamp } from '../running/spans.ts'
 import { firstTraceOf, rehearse } from './aimed-scenario.ts'

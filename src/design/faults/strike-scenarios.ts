@@ -4,7 +4,8 @@ import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import type { Day } from '../reading/demands.ts'
-import { hasNoPrimary, type Step } from '../reading/plan.ts'
+import { hasNoPrimary } from '../reading/parts.ts'
+import type { Step } from '../reading/steps.ts'
 import { type DesignRun, runScenario } from '../running/run-scenario.ts'
 import { callsFor, chainTo, hasWorked, noteOf, type RequestTrace, type Span, type Stamp } from '../running/spans.ts'
 import { aimedScenario, GAP_MS, rehearse } from './aimed-scenario.ts'
@@ -31,7 +32,7 @@ const traceIn = ({ traces }: DesignRun, { request, atMs }: StruckRequest): Reque
 const takesAnotherPath = ({ spans }: RequestTrace): boolean =>
   spans.some(({ kind, retry, step }) => step?.isFallback || step?.undoes || (kind === 'delivery' && retry > 0))
 
-const checksMarker = ({ action, stopIfDone }: Step): boolean => action === 'read' && stopIfDone
+const checksMarker = (step: Step): boolean => step.action === 'read' && step.stopIfDone
 
 /**
  * A retry that goes to a distant machine comes too late to race with the first try, which is `held`. This returns the

@@ -2,7 +2,8 @@
 // event says when to strike.
 import type { MessageId } from '#/engine/kernel/ids.ts'
 import type { AimedFaultKind } from '../reading/demands.ts'
-import type { DesignPlan, Machine } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import type { DesignPlan } from '../reading/plan.ts'
 import type { RequestTrace, Stamp } from '../running/spans.ts'
 import { afterEvent, type Cue, reconfigure } from './scenario.ts'
 

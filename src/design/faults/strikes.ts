@@ -1,6 +1,6 @@
 // The faults that can be aimed at the messages of one request: lost answers, crashes, failovers and delays.
 import type { TraceEvent } from '#/engine/kernel/trace.ts'
-import type { Machine } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
 import { chainTo, type RequestTrace, type Span, type Stamp } from '../running/spans.ts'
 import { failoversOf } from './failover-strikes.ts'
 import {

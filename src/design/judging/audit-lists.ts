@@ -5,7 +5,9 @@ import { lookup } from '#/engine/kernel/lookup.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { stockAt } from '#/engine/protocols/services/app-lists.ts'
 import { type DataPromise, stockOn } from '../reading/demands.ts'
-import { type Database, idsOf, type Machine, type Step, stepsThat } from '../reading/plan.ts'
+import { idsOf, type Machine } from '../reading/parts.ts'
+import { stepsThat } from '../reading/plan.ts'
+import type { ListStep, Step } from '../reading/steps.ts'
 import { wasUndone } from '../running/holdings.ts'
 import { authoritativeMachines, tracesOf } from '../running/observations.ts'
 import { copiesOf } from '../running/records.ts'
@@ -35,19 +37,17 @@ const listAt = (run: DesignRun, { id }: Machine, { name }: Step): readonly Json[
 }
 
 /** The requests that a list has at the end of a run. In a stock's list, those beyond the stock do not count. */
-export const holdersOf = (run: DesignRun, step: Step): readonly Json[] => {
-  const share = { split: (step.at as Database).replication === 'split', stock: stockOn(run.scenario.day, step) }
-  return authoritativeMachines(run, step.at).flatMap(machine =>
-    listAt(run, machine, step).slice(
-      0,
-      step.action === 'take' ? stockAt(share, machine.id, idsOf(step.at)) : undefined,
-    ),
-  )
-}
+export const holdersOf = (run: DesignRun, step: ListStep): readonly Json[] =>
+  authoritativeMachines(run, step.at).flatMap(machine => {
+    const list = listAt(run, machine, step)
+    if (step.action === 'add') return list
+    const share = { split: step.at.replication === 'split', stock: stockOn(run.scenario.day, step) }
+    return list.slice(0, stockAt(share, machine.id, idsOf(step.at)))
+  })
 
 export const lostItems = (run: DesignRun, promise: DataPromise, name: string): readonly Breach[] => {
   const steps = stepsThat(run.plan, 'add', name).filter(({ request }) => request === promise.request)
-  const [first] = steps as [Step]
+  const first = steps[0]!
   const lists = authoritativeMachines(run, first.at).map(machine => ({
     machine,
     items: new Set(listAt(run, machine, first)),
@@ -65,7 +65,7 @@ export const lostItems = (run: DesignRun, promise: DataPromise, name: string): r
 /** A sale is a breach if its server saw no item, or the same count as an earlier one. The lowest counts come first. */
 export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string): readonly Breach[] => {
   const steps = stepsThat(run.plan, 'take', name)
-  const step = steps.find(({ request }) => request === promise.request) as Step
+  const step = steps.find(({ request }) => request === promise.request)!
   const stock = stockOn(run.scenario.day, step)
   const wasPromised = (trace: RequestTrace): boolean =>
     isConfirmed(trace.op) &&
@@ -73,7 +73,7 @@ export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string
     !(wasDeclined(trace) && !holdersOf(run, step).includes(trace.op.id))
   const sales = [...run.traces.values()].filter(wasPromised).map(trace => saleOf(trace, step))
   if (sales.length <= stock) return []
-  const isSplit = (step.at as Database).replication === 'split'
+  const isSplit = step.at.replication === 'split'
   const lastBuyer = sales.findLast(({ left }) => left === 1)?.trace
   const rivalOf = ({ from, left }: Sale, index: number): RequestTrace | undefined =>
     sales.slice(0, index).findLast(other => left !== 0 && other.left === left && (!isSplit || other.from === from))

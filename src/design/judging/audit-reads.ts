@@ -2,8 +2,8 @@
 
 import { msToUs } from '#/engine/kernel/time.ts'
 import type { ReadPromise } from '../reading/demands.ts'
-import { comesBefore, type Step } from '../reading/plan.ts'
 import { readsOf, writesOf } from '../reading/promised-steps.ts'
+import { comesBefore, type ReadStep, type Step } from '../reading/steps.ts'
 import { wasUndone } from '../running/holdings.ts'
 import { isInJob } from '../running/jobs.ts'
 import { tracesOf } from '../running/observations.ts'
@@ -69,7 +69,7 @@ const isLater = (write: Write, source: Write | undefined): boolean =>
  * Whether a request's read has to see its own write. It does if the file has the write first, even if that was only
  * handed to a queue. And a job has to find the record that its request saves before the OK.
  */
-const mustSee = (read: Step, write: Step): boolean =>
+const mustSee = (read: ReadStep, write: Step): boolean =>
   write.request === read.request && (comesBefore(write, read) || (read.record && !read.isAwaited && write.isAwaited))
 
 /** A stale value does harm only if a job used it, or it reached the client. */
@@ -107,7 +107,7 @@ const writesIn = (run: DesignRun, steps: readonly Step[]): readonly Write[] =>
 /** The operation that saved the record which a read asks for. A record's id begins with that operation's. */
 const saverOf = (read: Span): string | undefined => idsInCall(read)[0]?.split('.')[0]
 
-const staleReadsAt = (run: DesignRun, promise: ReadPromise, step: Step): readonly Breach[] => {
+const staleReadsAt = (run: DesignRun, promise: ReadPromise, step: ReadStep): readonly Breach[] => {
   const steps = writesOf(run.plan, step)
   const writes = writesIn(run, steps)
   const byValue = new Map(writes.map(write => [write.value, write]))
@@ -129,7 +129,16 @@ const staleReadsAt = (run: DesignRun, promise: ReadPromise, step: Step): readonl
     if (missed === undefined) return []
     const staleUs = read.sent.atUs - missed.confirmedUs
     if ('freshMs' in promise && staleUs <= msToUs(promise.freshMs)) return []
-    return { kind: 'stale-read', promise, trace: read.trace, read, missed: missed.trace, staleUs, older: source?.trace }
+    return {
+      kind: 'stale-read',
+      promise,
+      trace: read.trace,
+      step,
+      read,
+      missed: missed.trace,
+      staleUs,
+      older: source?.trace,
+    }
   })
 }
 

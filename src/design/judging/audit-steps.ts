@@ -1,7 +1,8 @@
 // Promises about how a step is run: that the answer waits for it, or that it is not tried too often.
 
 import { type StepPromise, stepNameOf } from '../reading/demands.ts'
-import { isGroup, requestOf, type Step } from '../reading/plan.ts'
+import { requestOf } from '../reading/plan.ts'
+import { isGroup, type Step } from '../reading/steps.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'

@@ -2,8 +2,9 @@
 
 import { CONFIRMED, type DataPromise, isAboutReads, isAboutStep } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
-import { flatten, jobsAround, requestOf, type Step } from '../reading/plan.ts'
+import { requestOf } from '../reading/plan.ts'
 import { effectGroupsNamed, effectsNamed, namesIn } from '../reading/promised-steps.ts'
+import { flatten, jobsAround, type Step, withAction } from '../reading/steps.ts'
 import { countHeld } from '../running/holdings.ts'
 import { hasCrashedConsumer, tracesOf } from '../running/observations.ts'
 import { type RefusedCall, refusalsOf } from '../running/refusals.ts'
@@ -53,7 +54,7 @@ interface Gap {
 const gapsIn = (run: DesignRun, promise: EveryPromise, wanted: readonly Step[]): readonly Gap[] => {
   const { request, every, unless } = promise
   const triggers = effectsNamed(run.plan, request, every)
-  const takes = requestOf(run.plan, request).allSteps.filter(({ action, name }) => action === 'take' && name === every)
+  const takes = withAction(requestOf(run.plan, request).allSteps, 'take').filter(({ name }) => name === every)
   const holders = takes[0] && holdersOf(run, takes[0])
   const hasTrigger = (trace: RequestTrace): boolean => {
     if (holders) return holders.includes(trace.op.id)

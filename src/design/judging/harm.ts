@@ -1,6 +1,7 @@
 // The harm that the judge can find. `explaining/` finds its cause.
 import type { DataPromise } from '../reading/demands.ts'
-import type { Machine, Step } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import type { ListStep, ReadStep, Step } from '../reading/steps.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import type { RequestTrace, Span } from '../running/spans.ts'
 
@@ -15,7 +16,8 @@ export type Shortfall = { readonly trace: RequestTrace } & (
 )
 
 export interface StaleRead {
-  /** The app server's call. */
+  readonly step: ReadStep
+  /** The app server's call for that step. */
   readonly read: Span
   /** The first write that the answer lacks, which has been confirmed for `staleUs`. */
   readonly missed: RequestTrace
@@ -29,10 +31,10 @@ export type Breach = { readonly trace: RequestTrace; readonly promise: DataPromi
   | { readonly kind: 'repeat'; readonly steps: readonly Step[] }
   /** A request that has done the `triggers` has to do one of the `wanted` steps too. */
   | { readonly kind: 'gap'; readonly wanted: readonly Step[]; readonly triggers: readonly Step[] }
-  | { readonly kind: 'lost-item'; readonly step: Step; readonly machine: Machine }
+  | { readonly kind: 'lost-item'; readonly step: ListStep; readonly machine: Machine }
   | {
       readonly kind: 'oversale'
-      readonly step: Step
+      readonly step: ListStep
       /** The customer who was sold the same item. */
       readonly rival: RequestTrace | undefined
       readonly lastBuyer: RequestTrace | undefined

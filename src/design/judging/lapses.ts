@@ -4,7 +4,8 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { dayIdOf, type Scenario } from '../faults/scenario.ts'
 import { CONFIRMED, type DataPromise } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
-import { flatten, isListStep, type Request, type Step } from '../reading/plan.ts'
+import type { Request } from '../reading/plan.ts'
+import { flatten, isListStep, type Step } from '../reading/steps.ts'
 import { countHeld } from '../running/holdings.ts'
 import { tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -71,8 +72,9 @@ export const countedStepsOf = ({ allSteps }: Request): readonly Step[] =>
   allSteps.filter(step => isEffect(step) || isListStep(step))
 
 const counterOf = (run: DesignRun, steps: readonly [Step, ...Step[]]): ((trace: RequestTrace) => number) => {
-  if (!isListStep(steps[0])) return trace => countHeld(run, trace, steps)
-  const holders = new Set(holdersOf(run, steps[0]))
+  const [first] = steps
+  if (!isListStep(first)) return trace => countHeld(run, trace, steps)
+  const holders = new Set(holdersOf(run, first))
   return ({ op }) => Number(holders.has(op.id))
 }
 

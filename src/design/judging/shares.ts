@@ -6,7 +6,8 @@ import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { CONFIRMED, type Day, derivedFaultOf } from '../reading/demands.ts'
-import { isGroup, requestOf, type Step } from '../reading/plan.ts'
+import { findStep, requestOf } from '../reading/plan.ts'
+import { isGroup, type Step } from '../reading/steps.ts'
 import { isInJob, jobsOf } from '../running/jobs.ts'
 import { tracesOf } from '../running/observations.ts'
 import { refusalsOf } from '../running/refusals.ts'
@@ -85,7 +86,7 @@ const timedUsOf = (day: Day, trace: RequestTrace): number => {
 /** The steps that failed, and that a request went on without. */
 export const skippedStepsOf = ({ plan }: DesignRun, { notes }: RequestTrace): readonly Step[] =>
   notes.flatMap(({ text, data }) =>
-    text === NOTE_TEXTS.goesWithout || text === NOTE_TEXTS.fallsBack ? (plan.steps.get(String(data.step)) ?? []) : [],
+    text === NOTE_TEXTS.goesWithout || text === NOTE_TEXTS.fallsBack ? (findStep(plan, data.step) ?? []) : [],
   )
 
 /** A group of steps is blamed on the part that its first member calls. */

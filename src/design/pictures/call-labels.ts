@@ -6,7 +6,9 @@ import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { idInKey, nameInKey } from '#/engine/protocols/services/record-key.ts'
 import { type Excerpt, letterOf, type Participant, versionOf } from '../explaining/excerpt.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
-import { isCall, isListStep, isReadOnly, primaryWordOf, type Step } from '../reading/plan.ts'
+import { primaryWordOf } from '../reading/parts.ts'
+import { findStep, isReadOnly } from '../reading/plan.ts'
+import { isCall, isListStep, readsRecord, type Step, sendsKey } from '../reading/steps.ts'
 import { copiesOf, idsInCall } from '../running/records.ts'
 import { answerOf, noteOf, notesOf, outputOf, type RequestTrace, type Span, type SpanNote } from '../running/spans.ts'
 
@@ -50,7 +52,12 @@ export const hasNewKey = (span: Span): boolean => {
   const earlier = trace.spans.filter(
     each => each.step === step && each.to.part === to.part && each.sent.index < sent.index,
   )
-  return Boolean(step?.key) && earlier.length > 0 && earlier.every(each => idsInCall(each)[0] !== idsInCall(span)[0])
+  return (
+    step !== null &&
+    sendsKey(step) &&
+    earlier.length > 0 &&
+    earlier.every(each => idsInCall(each)[0] !== idsInCall(span)[0])
+  )
 }
 
 const labelInCommit = ({ action, name }: Step, letter: string): string => {
@@ -59,11 +66,11 @@ const labelInCommit = ({ action, name }: Step, letter: string): string => {
 }
 
 const nameOfStep = (excerpt: Excerpt, span: Span, step: Step): string => {
-  const { action, name, key } = step
+  const { action, name } = step
   const { trace, call, sent } = span
   const letter = letterOf(excerpt, idsInCall(span)[0])
   if (step.undoes) return isCall(step) ? step.undoes.called : `undo ${name}`
-  if (step.record && action === 'read') return `read ${name} ${letter}`
+  if (readsRecord(step)) return `read ${name} ${letter}`
   if (action === 'enqueue') return `queue ${trace.request.name} ${letter}`
   if (call.kind === 'read' && (action === 'read' || isListStep(step)))
     return action === 'take' ? 'how many?' : `read ${name}`
@@ -84,7 +91,7 @@ const nameOfStep = (excerpt: Excerpt, span: Span, step: Step): string => {
     case 'call':
     case 'invoke':
       if (isQuery(step)) return name
-      return key ? `${name}, ${hasNewKey(span) ? 'new key' : 'key'} ${letter}` : `${name}, no key`
+      return step.key ? `${name}, ${hasNewKey(span) ? 'new key' : 'key'} ${letter}` : `${name}, no key`
     default:
       return name
   }
@@ -128,8 +135,8 @@ export const labelOfAnswer = (excerpt: Excerpt, span: Span): string | null => {
   if (noteOf(span, NOTE_TEXTS.duplicateRecognised)) return 'knows the key'
   if (step !== null) return dataOfAnswer(excerpt, span, step)
   const { harm } = excerpt
-  if (harm?.kind === 'stale-read' && harm.trace === trace && harm.read.step?.isAwaited)
-    return labelOfValue(excerpt, harm.read.step, outputOf(harm.read))
+  if (harm?.kind === 'stale-read' && harm.trace === trace && harm.step.isAwaited)
+    return labelOfValue(excerpt, harm.step, outputOf(harm.read))
   if (isReadOnly(trace.request)) return trace.request.name
   return trace.request.allSteps.some(leavesSomething) ? 'confirmed' : 'answer'
 }
@@ -141,7 +148,7 @@ export const labelOfStored = (
   step: Step,
   note?: SpanNote,
 ): string => {
-  const { action, name, atomic } = step
+  const { action, name } = step
   if (step.target.kind === 'provider') {
     const made = notesOf(trace, NOTE_TEXTS.applied).filter(
       ({ machine, data }) => machine.part.kind === 'provider' && nameInKey(data.key) === name,
@@ -151,14 +158,14 @@ export const labelOfStored = (
   if (action === 'save') return `${name} ${letterOf(excerpt, idInKey((note ?? copiesOf(trace, step)[0])?.data.key))}`
   if (action === 'write') return labelOfValue(excerpt, step, trace.op.input)
   if (!isListStep(step)) return name
-  if (!atomic && !step.undoes) return labelOfWriteBack(excerpt, trace, step, note?.index ?? Infinity)
+  if (!step.atomic && !step.undoes) return labelOfWriteBack(excerpt, trace, step, note?.index ?? Infinity)
   if (action === 'add') return `${customer}'s item`
   return `${customer}'s ${lastSeenList(trace, step, Infinity)?.data.left === 0 ? 'attempt' : 'sale'}`
 }
 
 /** Null for a note that the arrows show anyway, or that does not matter. */
 export const labelOfNote = (excerpt: Excerpt, span: Span, { text, data }: SpanNote): string | null => {
-  const step = excerpt.run.plan.steps.get(String(data.step))
+  const step = findStep(excerpt.run.plan, data.step)
   switch (text) {
     case NOTE_TEXTS.queueFull:
       return 'has a full queue'

@@ -1,5 +1,7 @@
 import type { SystemShape } from '#/engine/pictures/shapes/system.ts'
-import { type DesignPlan, isGroup, type Part, type Step } from '../reading/plan.ts'
+import type { Part } from '../reading/parts.ts'
+import type { DesignPlan } from '../reading/plan.ts'
+import { isGroup, type Step } from '../reading/steps.ts'
 
 const fingerprintOfPart = (part: Part | undefined): string =>
   JSON.stringify(part && { ...part, machines: part.machines.map(({ place }) => place) })

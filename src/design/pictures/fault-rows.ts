@@ -6,7 +6,7 @@ import type { SequenceLink, SequenceMark } from '#/engine/pictures/shapes/sequen
 import { type Excerpt, firstUsOf } from '../explaining/excerpt.ts'
 import type { FaultEvent, LinkFault } from '../explaining/fault-events.ts'
 import { tellFault } from '../explaining/tell-faults.ts'
-import { type Machine, primaryWordOf } from '../reading/plan.ts'
+import { type Machine, primaryWordOf } from '../reading/parts.ts'
 import type { Stamp } from '../running/spans.ts'
 import type { Actor, FaultRow } from './unplaced-row.ts'
 

@@ -2,7 +2,7 @@
 import type { SequenceLane } from '#/engine/pictures/shapes/sequence.ts'
 import type { Excerpt } from '../explaining/excerpt.ts'
 import { placeNameOf } from '../explaining/names.ts'
-import { failsOver, type Machine, primaryWordOf } from '../reading/plan.ts'
+import { failsOver, type Machine, primaryWordOf } from '../reading/parts.ts'
 import { primaryAt } from '../running/observations.ts'
 import { type Actor, actorsOf, type UnplacedRow } from './unplaced-row.ts'
 

@@ -6,7 +6,8 @@ import type { SystemPart, SystemPlace, SystemShape } from '#/engine/pictures/sha
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { placeNameOf } from '../explaining/names.ts'
 import { offeredLoadsOf, type Rates } from '../reading/offered-load.ts'
-import { type Database, type DesignPlan, distanceMsOf, failsOver, type Machine, type Part } from '../reading/plan.ts'
+import { type Database, failsOver, type Machine, type Part } from '../reading/parts.ts'
+import { type DesignPlan, distanceMsOf } from '../reading/plan.ts'
 import { ratesOf } from '../running/traffic.ts'
 
 const formatRate = (perS: number): string => `${Number(perS.toFixed(perS < 10 ? 2 : 0))}/s`
@@ -63,7 +64,7 @@ export const plannedSystemOf = (plan: DesignPlan, rates: Rates = {}, hasPrices =
   const [offered, loads, places] = [offeredLoadsOf(plan, rates), plannedLoadsOf(plan, rates), placesOf(plan)]
   const parts = [...plan.parts.values()].map((part): SystemPart => {
     const { name, kind, machines, price } = part
-    const isOutside = kind === 'clients' && (places.length === 0 || machines[0]?.place === undefined)
+    const isOutside = kind === 'clients' && (places.length === 0 || machines[0].place === undefined)
     return {
       id: name,
       name,

@@ -5,15 +5,8 @@ import { mean, sum } from '#/engine/kernel/sum.ts'
 import type { SystemMachine, SystemPart, SystemShape, SystemWire } from '#/engine/pictures/shapes/system.ts'
 import { placeNameOf } from '../explaining/names.ts'
 import type { Rates } from '../reading/offered-load.ts'
-import {
-  type App,
-  type Database,
-  type DesignPlan,
-  failsOver,
-  type Machine,
-  type Part,
-  partOf,
-} from '../reading/plan.ts'
+import { type App, type Database, failsOver, type Machine, type Part } from '../reading/parts.ts'
+import { type DesignPlan, partOf } from '../reading/plan.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { type Period, primaryAt, spansToPart } from '../running/observations.ts'
 import type { DesignRecording } from '../running/recorder.ts'

@@ -3,7 +3,9 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import type { Excerpt, Participant } from '../explaining/excerpt.ts'
 import { storingVerbOf } from '../explaining/tell-copies.ts'
-import { distanceMsOf, type Part, replicationOf, type Step } from '../reading/plan.ts'
+import { type Part, replicationOf } from '../reading/parts.ts'
+import { distanceMsOf } from '../reading/plan.ts'
+import type { Step } from '../reading/steps.ts'
 import { copiesOf, membersOf, type StoreChange, storeChangesOf } from '../running/records.ts'
 import { labelOfStored } from './call-labels.ts'
 import type { StoreRow } from './unplaced-row.ts'
@@ -13,7 +15,7 @@ const showsReplicas = ({ harm, cause }: Excerpt, database: Part): boolean => {
   if (cause?.part === database) return true
   if (harm?.kind !== 'stale-read') return false
   const { to } = harm.read.source ?? harm.read
-  const [original] = copiesOf(harm.missed, harm.read.step as Step)
+  const [original] = copiesOf(harm.missed, harm.step)
   return to.part === database && to !== original?.machine
 }
 

@@ -1,6 +1,7 @@
 import type { SequenceArrow, SequenceLink, SequenceMark } from '#/engine/pictures/shapes/sequence.ts'
 import type { Participant } from '../explaining/excerpt.ts'
-import type { Machine, Step } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import type { Step } from '../reading/steps.ts'
 import type { Span, Stamp } from '../running/spans.ts'
 
 /** Whoever has a lane. Each customer has their own, even if two share a device. */

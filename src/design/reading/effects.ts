@@ -1,4 +1,4 @@
-import { flatten, type Step, type StepAction } from './plan.ts'
+import { flatten, type Step, type StepAction } from './steps.ts'
 
 /**
  * What an action leaves behind. The promises `once` and `every` count each `record`, and each `handover` of work to

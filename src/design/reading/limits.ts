@@ -2,7 +2,9 @@
 import { fieldsOf } from '#/engine/kernel/fields-of.ts'
 import type { DefinitionPath, LabError } from '#/engine/lab/definition/lab-error.ts'
 import { MAX_MACHINES } from './defaults.ts'
-import { ancestorsOf, type DesignPlan, isCall, isGroup, type Part, type Request, type Step } from './plan.ts'
+import type { Part } from './parts.ts'
+import type { DesignPlan, Request } from './plan.ts'
+import { ancestorsOf, isCall, isGroup, type Step } from './steps.ts'
 import { errorIf } from './validate-design.ts'
 
 const MAX_PARTS = 30

@@ -3,8 +3,10 @@
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { sum } from '#/engine/kernel/sum.ts'
 import { relayOptions } from '#/engine/protocols/queues/relay.ts'
-import { type App, type DesignPlan, isGroup, type Part, partOf, partsOfKind, requestOf, type Step } from './plan.ts'
+import type { App, Part } from './parts.ts'
+import { consumersOf, type DesignPlan, partOf, partsOfKind, requestOf } from './plan.ts'
 import { callsOf, usualMsOf } from './step-times.ts'
+import { isGroup, type ReadStep, type Step } from './steps.ts'
 
 export interface OfferedLoad {
   readonly perS: number
@@ -19,7 +21,7 @@ const rateOf = (plan: DesignPlan, rates: Rates, request: string): number =>
   lookup(rates, request) ?? requestOf(plan, request).perS
 
 /** The share of a step's reads that its cache passes on: one after each expiry and each invalidation. */
-export const missRateOf = (plan: DesignPlan, rates: Rates, { at, name, record }: Step): number => {
+export const missRateOf = (plan: DesignPlan, rates: Rates, { at, name, record }: ReadStep): number => {
   const sharing = [...plan.steps.values()].filter(step => step.at === at && step.name === name && !step.isFallback)
   const perSOf = (isRead: boolean): number =>
     sum(sharing.filter(({ action }) => (action === 'read') === isRead).map(step => rateOf(plan, rates, step.request)))
@@ -30,12 +32,13 @@ export const missRateOf = (plan: DesignPlan, rates: Rates, { at, name, record }:
 }
 
 /** The share of a step's calls that the busiest machine of its database gets. */
-const shareOfBusiest = ({ target, action, primary }: Step): number => {
+const shareOfBusiest = (step: Step): number => {
+  const { target } = step
   if (target.kind !== 'database') return 1
-  const isSpread = action === 'read' && !primary && target.reads === 'any'
-  const places = new Set(target.machines.map(({ place }) => place)).size
-  const isLocal = target.replication === 'split' || (action === 'read' && !primary && target.reads === 'nearest')
-  return 1 / (isSpread ? target.machines.length : isLocal ? places : 1)
+  const reads = step.action === 'read' && !step.primary ? target.reads : 'latest'
+  if (reads === 'any') return 1 / target.machines.length
+  const isLocal = target.replication === 'split' || reads === 'nearest'
+  return isLocal ? 1 / new Set(target.machines.map(({ place }) => place)).size : 1
 }
 
 /** Workers, or queries a second. */
@@ -48,11 +51,11 @@ export const offeredLoadsOf = (plan: DesignPlan, rates: Rates = {}): ReadonlyMap
   const tallies = new Map([...plan.parts.values()].map(part => [part, { perS: 0, work: 0 }]))
   // `work` is what one call uses of the part's capacity: a worker's seconds, or queries.
   const offer = (part: Part, perS: number, work = 0): void => {
-    const tally = tallies.get(part) as { perS: number; work: number }
+    const tally = tallies.get(part)!
     tally.perS += perS
     tally.work += perS * work
   }
-  const missRate = (step: Step): number => missRateOf(plan, rates, step)
+  const missRate = (step: ReadStep): number => missRateOf(plan, rates, step)
   const offerToApp = (app: App, steps: readonly Step[], perS: number): void => {
     offer(app, perS, (app.takesMs + app.restMs + sum(steps.map(step => usualMsOf(plan, step, missRate)))) / 1000)
     for (const step of steps) offerStep(step, perS)
@@ -68,10 +71,10 @@ export const offeredLoadsOf = (plan: DesignPlan, rates: Rates = {}): ReadonlyMap
       // The relay deletes the row.
       offer(target, perS, 1)
     }
-    for (const consumer of at.kind === 'queue' ? at.consumers : [])
+    for (const consumer of action === 'enqueue' ? consumersOf(plan, at) : [])
       offerToApp(
-        partOf(plan, consumer) as App,
-        steps.filter(({ runner }) => runner.name === consumer),
+        consumer,
+        steps.filter(({ runner }) => runner === consumer),
         perS,
       )
   }

@@ -3,12 +3,13 @@
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { type DataPromise, isAboutReads, isAboutStep, type ReadPromise, stepNameOf } from './demands.ts'
 import { isEffect } from './effects.ts'
-import { type DesignPlan, flatten, requestOf, type Step, stepsThat } from './plan.ts'
+import { type DesignPlan, requestOf, stepsThat } from './plan.ts'
+import { flatten, type ReadStep, type SaveStep, type Step, type WriteStep, withAction } from './steps.ts'
 
 export interface ReadAndWrite {
   readonly promise: ReadPromise
-  readonly read: Step
-  readonly write: Step
+  readonly read: ReadStep
+  readonly write: WriteStep | SaveStep
 }
 
 /** The saves and calls with this name. If a call to an app contains a step of the same name, only that step counts. */
@@ -23,13 +24,13 @@ export const effectGroupsNamed = (plan: DesignPlan, request: string, name: strin
 ]
 
 /** The steps that write what a read returns. */
-export const writesOf = (plan: DesignPlan, { name, record }: Step): readonly Step[] =>
+export const writesOf = (plan: DesignPlan, { name, record }: ReadStep): readonly (WriteStep | SaveStep)[] =>
   stepsThat(plan, record ? 'save' : 'write', name)
 
 /** Leaves out the reads that only check for a repeat or an empty stock. */
-export const readsOf = (plan: DesignPlan, promise: ReadPromise): readonly Step[] => {
-  const reads = requestOf(plan, promise.request).allSteps.filter(
-    ({ action, stopIfDone, stock }) => action === 'read' && !stopIfDone && stock === 0,
+export const readsOf = (plan: DesignPlan, promise: ReadPromise): readonly ReadStep[] => {
+  const reads = withAction(requestOf(plan, promise.request).allSteps, 'read').filter(
+    ({ stopIfDone, stock }) => !stopIfDone && stock === null,
   )
   const name = 'seesOwn' in promise ? promise.seesOwn : promise.of
   return reads.filter(step => (name === undefined ? writesOf(plan, step).length > 0 : step.name === name))

@@ -2,7 +2,7 @@ import { assertNever } from '#/engine/kernel/assert-never.ts'
 import { nodeId } from '#/engine/kernel/ids.ts'
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { DEFAULTS } from './defaults.ts'
-import type { Database, Machine, Part } from './plan.ts'
+import type { Database, Machine, Part } from './parts.ts'
 import type { Design, PartDefinition, ScaledTimes } from './schema.ts'
 import { allWrittenSteps, databasesOf, innerStepsOf, usesOutbox } from './written-steps.ts'
 
@@ -74,8 +74,9 @@ const withMachines = (
   names: readonly string[],
   places: readonly string[],
 ): Part => {
+  // A part and its machines refer to each other, so the list is filled afterwards.
   const machines: Machine[] = []
-  const part: Part = { ...definition, machines }
+  const part: Part = { ...definition, machines: machines as [Machine] }
   machines.push(...names.map((name, index) => ({ id: nodeId(name), part, place: places[index % places.length] })))
   return part
 }

@@ -1,9 +1,11 @@
 import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
-import { type App, behind, type Clients, type DesignPlan, flatten, partOf, type Request } from './plan.ts'
+import type { App, Clients } from './parts.ts'
+import { behind, type DesignPlan, partOf, type Request } from './plan.ts'
 import { resolveParts } from './resolve-parts.ts'
 import { resolveList } from './resolve-steps.ts'
 import { wiresFrom } from './resolve-wires.ts'
 import type { Design } from './schema.ts'
+import { flatten } from './steps.ts'
 import { allWrittenSteps, writtenStepsOf } from './written-steps.ts'
 
 const resolvePlan = (design: Design): DesignPlan => {

@@ -1,8 +1,11 @@
 // Turns the steps of a file into the tree of a plan.
 
+import { fieldsOf } from '#/engine/kernel/fields-of.ts'
 import { DEFAULTS } from './defaults.ts'
-import { type App, behind, type DesignPlan, isListStep, type Part, partOf, type Step, type StepAction } from './plan.ts'
+import type { Part } from './parts.ts'
+import { behind, consumersOf, type DesignPlan, partOf } from './plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from './step-times.ts'
+import { isListStep, type ReadStep, type Step, type StepAction } from './steps.ts'
 import {
   actionsIn,
   databasesOf,
@@ -13,7 +16,7 @@ import {
   waitsForCommit,
 } from './written-steps.ts'
 
-type Draft = { -readonly [field in keyof Step]: Step[field] }
+type Draft<Each extends Step = Step> = { -readonly [field in keyof Each]: Each[field] }
 
 interface Scope extends Pick<Step, 'request' | 'runner' | 'isAwaited' | 'isFallback' | 'parent'> {
   readonly plan: Pick<DesignPlan, 'design' | 'parts'>
@@ -34,7 +37,29 @@ const uniqueId = ({ request, ids }: Scope, name: string): string => {
   return id
 }
 
-const draftOf = (scope: Scope, { definition, path, verb, name }: WrittenStep, action: StepAction, at: Part): Draft => {
+/** The fields that only this kind of step has, with their defaults. */
+const ownFieldsOf = ({ records }: Scope, { definition, name }: WrittenStep, action: StepAction, at: Part) => {
+  const { primary = false, stopIfDone = false, unique = true, key = false, atomic = true, stock } = fieldsOf(definition)
+  switch (action) {
+    case 'read':
+      return { primary, stopIfDone, record: records.has(name), stock: null }
+    case 'save':
+      return { unique, stopIfDone }
+    case 'add':
+      return { atomic: atomic && canBeAtomic(action, at) }
+    case 'take':
+      return { atomic: atomic && canBeAtomic(action, at), stock }
+    case 'call':
+    case 'invoke':
+      return { key }
+    default:
+      return {}
+  }
+}
+
+/** `referenceErrorsOf` has checked that the kind of `at` suits the action. */
+const draftOf = (scope: Scope, written: WrittenStep, action: StepAction, at: Part): Draft => {
+  const { definition, path, verb, name } = written
   const { request, runner, isAwaited, isFallback, parent, plan } = scope
   // Repeating a read or a write does no harm, but repeating a call or a message may.
   const defaultRetries = verb === 'call' || verb === 'enqueue' ? 0 : DEFAULTS.step.retries
@@ -56,16 +81,10 @@ const draftOf = (scope: Scope, { definition, path, verb, name }: WrittenStep, ac
     retries: definition.retries ?? defaultRetries,
     optional: definition.optional ?? false,
     breaker: definition.breaker ?? false,
-    key: 'key' in definition && definition.key === true,
-    atomic: canBeAtomic(action, at) && !('atomic' in definition && definition.atomic === false),
-    stock: 'stock' in definition ? definition.stock : 0,
-    primary: 'primary' in definition && definition.primary === true,
-    record: action === 'read' && scope.records.has(name),
-    stopIfDone: definition.stopIfDone ?? false,
-    unique: !('unique' in definition && definition.unique === false),
     undo: null,
     undoes: null,
-  }
+    ...ownFieldsOf(scope, written, action, at),
+  } as Draft
 }
 
 /** A default timeout is at least this many times a call's usual time. */
@@ -74,8 +93,7 @@ const TIMEOUT_UNIT_MS = 100
 
 /** A timeout that nobody chose must not fail a healthy call, or cut short the retries and fallbacks of a called app. */
 const defaultTimeoutMsOf = ({ plan }: Scope, step: Step): number => {
-  const { target, steps, action } = step
-  const innerMs = action === 'invoke' && steps.length > 0 ? longestWorkMsOf(target as App, steps) : 0
+  const innerMs = step.action === 'invoke' && step.steps.length > 0 ? longestWorkMsOf(step.target, step.steps) : 0
   const ms = Math.max((SLACK * usualMsOf(plan, step)) / callsOf(step), innerMs + DEFAULTS.step.timeoutMs)
   return Math.ceil(ms / TIMEOUT_UNIT_MS) * TIMEOUT_UNIT_MS
 }
@@ -96,10 +114,10 @@ const writeAside = (scope: Scope, written: WrittenStep, cache: Part): Draft => {
 
 /** Each consumer of the step's queue gets the job's steps. If the step has none, the job is the `rest` of its list. */
 const withJob = (scope: Scope, written: WrittenStep, step: Draft, rest: readonly WrittenStep[] = []): Draft => {
-  step.steps = (step.at.kind === 'queue' ? step.at.consumers : []).flatMap(consumer =>
+  step.steps = (step.action === 'enqueue' ? consumersOf(scope.plan, step.at) : []).flatMap(runner =>
     resolveList(
-      { ...scope, parent: step, runner: partOf(scope.plan, consumer) as App, isAwaited: false },
-      written.definition.steps === undefined ? rest : innerStepsOf(written, consumer),
+      { ...scope, parent: step, runner, isAwaited: false },
+      written.definition.steps === undefined ? rest : innerStepsOf(written, runner.name),
     ),
   )
   return step
@@ -117,17 +135,17 @@ const resolveTransaction = (scope: Scope, transaction: WrittenStep): Draft => {
   const group = draftOf(scope, transaction, 'sequence', scope.runner)
   const inGroup = { ...scope, parent: group }
   // A step that the file does not have gets the transaction's options and path.
-  const generated = (member: WrittenStep, action: StepAction, at: Part, fields: Partial<Step> = {}): Draft => {
+  const generated = (member: WrittenStep, action: StepAction, at: Part, fields: Partial<ReadStep> = {}): Draft => {
     const step = draftOf(inGroup, { ...member, definition: transaction.definition, path: transaction.path }, action, at)
-    Object.assign(step, { optional: false, stopIfDone: false, record: member.verb === 'save' }, fields)
-    return withTimeout(inGroup, transaction, step)
+    return withTimeout(inGroup, transaction, Object.assign(step, { optional: false }, fields))
   }
   const beforeCommit = members.flatMap((member, index): readonly Step[] => {
     if (!waitsForCommit(member)) return resolveList(inGroup, [member])
     const { stopIfDone = false } = member.definition
-    const stock = 'stock' in member.definition ? member.definition.stock : 0
-    const needsCheck = (stopIfDone || stock > 0) && !members.slice(index).every(waitsForCommit)
-    return needsCheck ? [generated(member, 'read', database, { stopIfDone, stock, primary: true })] : []
+    const stock = 'stock' in member.definition ? member.definition.stock : null
+    const needsCheck = (stopIfDone || stock !== null) && !members.slice(index).every(waitsForCommit)
+    const check = { stopIfDone, stock, primary: true, record: member.verb === 'save' }
+    return needsCheck ? [generated(member, 'read', database, check)] : []
   })
   const commit = generated({ ...transaction, name: 'commit' }, 'commit', database)
   const inCommit = { ...scope, parent: commit }
@@ -157,7 +175,7 @@ const resolveAction = (scope: Scope, written: WrittenStep, rest: readonly Writte
 }
 
 const canBeUndone = (step: Step): boolean =>
-  ['save', 'call', 'invoke', 'commit'].includes(step.action) || (step.atomic && isListStep(step))
+  ['save', 'call', 'invoke', 'commit'].includes(step.action) || (isListStep(step) && step.atomic)
 
 /** The steps that the undo of a call or a transaction has to take back. It cannot reach those of a job. */
 const undoableStepsIn = (steps: readonly Step[]): readonly Step[] =>
@@ -176,11 +194,11 @@ const undoOf = (scope: Scope, step: Step, called: string, parent: Step): Step =>
     retries: Math.max(step.retries, DEFAULTS.step.retries),
     optional: false,
     breaker: false,
-    key: true,
-    stopIfDone: false,
     undo: null,
     undoes: { step, called },
   }
+  if (undo.action === 'call' || undo.action === 'invoke') undo.key = true
+  if (undo.action === 'save') undo.stopIfDone = false
   undo.steps = undoableStepsIn(step.steps)
     .toReversed()
     .map(inner => undoOf(scope, inner, inner.undo?.undoes?.called ?? called, undo))

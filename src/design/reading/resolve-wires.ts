@@ -1,5 +1,7 @@
 import { groupBy } from '#/engine/kernel/group-by.ts'
-import { carrierOf, type DesignPlan, isGroup, makesCalls, type Part, partOf, type Step, type Wire } from './plan.ts'
+import type { Part } from './parts.ts'
+import { type DesignPlan, partOf, type Wire } from './plan.ts'
+import { carrierOf, isGroup, makesCalls, type Step } from './steps.ts'
 
 /** The step, and the groups and fallbacks around it on its own server. */
 const surroundingsOf = (step: Step): readonly Step[] => {

@@ -3,18 +3,11 @@
 import { sum } from '#/engine/kernel/sum.ts'
 import { LabError } from '#/engine/lab/definition/lab-error.ts'
 import { missRateOf, offeredLoadsOf } from './offered-load.ts'
-import {
-  type App,
-  type Database,
-  type DesignPlan,
-  isGroup,
-  type Part,
-  partOf,
-  partsOfKind,
-  withAncestors,
-} from './plan.ts'
+import type { App, Database, Part } from './parts.ts'
+import { type DesignPlan, partOf, partsOfKind } from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
+import { isGroup, withAction, withAncestors } from './steps.ts'
 
 export interface ScaledDesign {
   readonly design: Design
@@ -136,11 +129,11 @@ const distortionOf = (real: DesignPlan, scaled: DesignPlan, peak: number): Disto
     return changesOverload || Math.abs(busy - busyNow) > SCALING_TOLERANCE * Math.max(1, busy)
   })
   if (unlike) return { part: unlike, how: 'it would not stay as busy as it is' }
-  for (const step of real.steps.values()) {
-    const twin = scaled.steps.get(step.id) ?? step
-    const missRates = [missRateOf(real, {}, step), missRateOf(scaled, {}, twin)] as const
-    if (step.action === 'read' && Math.abs(missRates[0] - missRates[1]) > SCALING_TOLERANCE)
-      return { part: step.at, how: 'its hit rate would change' }
+  const scaledReads = withAction(scaled.steps.values(), 'read')
+  for (const read of withAction(real.steps.values(), 'read')) {
+    const twin = scaledReads.find(({ id }) => id === read.id) ?? read
+    if (Math.abs(missRateOf(real, {}, read) - missRateOf(scaled, {}, twin)) > SCALING_TOLERANCE)
+      return { part: read.at, how: 'its hit rate would change' }
   }
   return undefined
 }

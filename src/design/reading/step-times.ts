@@ -1,17 +1,8 @@
 // Estimates how long steps take, without a simulation.
 import { sum } from '#/engine/kernel/sum.ts'
-import {
-  type App,
-  type Database,
-  type DesignPlan,
-  distanceMsOf,
-  firstMachineOf,
-  isGroup,
-  isListStep,
-  type Part,
-  patienceMsOf,
-  type Step,
-} from './plan.ts'
+import type { App, Database, Part } from './parts.ts'
+import { type DesignPlan, distanceMsOf, patienceMsOf } from './plan.ts'
+import { isGroup, isListStep, type ReadStep, type Step } from './steps.ts'
 
 /** The mean latency within one place. */
 export const HOP_MS = 1.5
@@ -38,7 +29,7 @@ export const replicationMs = (plan: Geography, part: Part): number => {
   if (part.kind !== 'database') return 0
   const distances = part.machines
     .slice(1)
-    .map(replica => Math.max(HOP_MS, distanceMsOf(plan, firstMachineOf(part), replica)))
+    .map(replica => Math.max(HOP_MS, distanceMsOf(plan, part.machines[0], replica)))
   return 2 * Math.max(0, ...distances.sort((a, b) => a - b).slice(0, awaitedReplicasOf(part)))
 }
 
@@ -49,7 +40,7 @@ const innerMsOf = ({ action, steps }: Step, msOf: (step: Step) => number): numbe
 export const callsOf = (step: Step): number => (isListStep(step) && !step.atomic ? 2 : 1)
 
 /** On a calm day, without waiting in any queue. `missRate` is the share of its reads that a cache passes on. */
-export const usualMsOf = (plan: Geography, step: Step, missRate: (step: Step) => number = () => 1): number => {
+export const usualMsOf = (plan: Geography, step: Step, missRate: (step: ReadStep) => number = () => 1): number => {
   const { runner, at, target, action } = step
   const inner =
     action === 'commit' || action === 'enqueue' ? 0 : innerMsOf(step, each => usualMsOf(plan, each, missRate))

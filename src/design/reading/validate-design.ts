@@ -3,19 +3,11 @@ import { joinWithAnd, joinWithOr } from '#/engine/kernel/join-words.ts'
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { formatSuggestion } from '#/engine/kernel/suggestion.ts'
 import { type DefinitionPath, LabError } from '#/engine/lab/definition/lab-error.ts'
-import {
-  type DesignPlan,
-  hasNoPrimary,
-  hasPrimaryAndReplicas,
-  isListStep,
-  partsOfKind,
-  replicates,
-  replicationOf,
-  type Step,
-  stepsThat,
-} from './plan.ts'
+import { hasNoPrimary, hasPrimaryAndReplicas, replicates, replicationOf } from './parts.ts'
+import { type DesignPlan, partsOfKind, stepsThat } from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
+import { isListStep, type ReadStep, type SaveStep, type Step, savesDuplicates, stockOf } from './steps.ts'
 import {
   allWrittenSteps,
   CALL_OPTIONS,
@@ -157,28 +149,28 @@ export const referenceErrorsOf = (design: Design): readonly LabError[] => [
 
 /** A list cannot share its name with another kind of value, and a database that merges holds nothing but lists. */
 const listErrors = (plan: DesignPlan, step: Step): readonly LabError[] => {
-  const { action, name, at, target, stock, path } = step
+  const { action, name, at, target, path } = step
   if ((action === 'write' || action === 'save') && target.kind === 'database' && target.merges)
     return [new LabError(path, `only lists can be merged; ${action} this elsewhere, or leave out "conflicts".`)]
   const list = [...plan.steps.values()].find(each => isListStep(each) && each.name === name)
   if (list === undefined || !(isListStep(step) || action === 'write')) return []
   return errorIf(
-    list.action !== action || list.at !== at || list.stock !== stock,
+    list.action !== action || list.at !== at || stockOf(list) !== stockOf(step),
     path,
     `"${list.request}" uses "${name}" differently; rename it, or make the steps alike.`,
   )
 }
 
 /** A table has a unique constraint or lacks it, whoever writes to it. */
-const recordErrors = (plan: DesignPlan, { action, name, target, unique, path }: Step): readonly LabError[] =>
+const recordErrors = (plan: DesignPlan, { name, target, unique, path }: SaveStep): readonly LabError[] =>
   errorIf(
-    action === 'save' && unique && stepsThat(plan, 'save', name).some(each => each.target === target && !each.unique),
+    unique && stepsThat(plan, 'save', name).some(each => each.target === target && !each.unique),
     path,
     `another step saves "${name}" in "${target.name}" with "unique: false"; give that to both or to neither.`,
   )
 
 /** A read that was generated for a transaction shares its path, and is exempt. */
-const readErrors = ({ primary, at, path, parent }: Step): readonly LabError[] =>
+const readErrors = ({ primary, at, path, parent }: ReadStep): readonly LabError[] =>
   errorIf(
     primary && parent?.path !== path && !hasPrimaryAndReplicas(at) && replicationOf(at) !== 'single',
     path,
@@ -187,15 +179,15 @@ const readErrors = ({ primary, at, path, parent }: Step): readonly LabError[] =>
 
 /** The feature of a step that works only if the database puts its writes in one order, in the words of the error. */
 const featureNeedingOrder = (step: Step): string | null => {
-  const { action, stopIfDone, unique, undo } = step
+  const { action, undo } = step
   if (action === 'commit') return 'a transaction'
-  if (action === 'save' && stopIfDone) return '"stopIfDone" on a save'
-  if (action === 'save' && !unique) return '"unique: false"'
+  if (action === 'save' && step.stopIfDone) return '"stopIfDone" on a save'
+  if (savesDuplicates(step)) return '"unique: false"'
   return isListStep(step) && undo !== null ? `"undo" on this ${action}` : null
 }
 
 const optionErrors = (step: Step): readonly LabError[] => {
-  const { action, target, path, name, record, stopIfDone, unique, undo, atomic } = step
+  const { action, target, path, name, undo } = step
   const feature = featureNeedingOrder(step)
   return [
     ...errorIf(
@@ -204,17 +196,17 @@ const optionErrors = (step: Step): readonly LabError[] => {
       `${feature} needs a database that puts its writes in one order, which "${target.name}" does not; change its replication.`,
     ),
     ...errorIf(
-      isListStep(step) && undo !== null && !atomic && !hasNoPrimary(target),
+      isListStep(step) && undo !== null && !step.atomic && !hasNoPrimary(target),
       path,
       'only an atomic step can be undone; leave out "atomic" or "undo".',
     ),
     ...errorIf(
-      action === 'read' && stopIfDone && !record,
+      action === 'read' && step.stopIfDone && !step.record,
       path,
       `no step saves "${name}", so it is never there; add a step "save: ${name}".`,
     ),
     ...errorIf(
-      !unique && stopIfDone,
+      action === 'save' && !step.unique && step.stopIfDone,
       path,
       '"stopIfDone" on a save rests on a unique constraint; put it on a "read" before the save.',
     ),
@@ -248,8 +240,8 @@ export const designErrorsOf = (design: Design): readonly LabError[] => {
       .flatMap(({ allSteps }) => allSteps)
       .flatMap(step => [
         ...listErrors(plan, step),
-        ...recordErrors(plan, step),
-        ...readErrors(step),
+        ...(step.action === 'save' ? recordErrors(plan, step) : []),
+        ...(step.action === 'read' ? readErrors(step) : []),
         ...optionErrors(step),
       ]),
     ...databaseErrors(plan),

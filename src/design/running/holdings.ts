@@ -4,7 +4,9 @@ import type { RequestId } from '#/engine/kernel/ids.ts'
 import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
 import { sum } from '#/engine/kernel/sum.ts'
 import { idInKey, nameInKey, recordKeyOf, undoNameOf } from '#/engine/protocols/services/record-key.ts'
-import { type Part, replicationOf, type Step, undosOf } from '../reading/plan.ts'
+import { type Part, replicationOf } from '../reading/parts.ts'
+import { undosOf } from '../reading/plan.ts'
+import { type Step, savesDuplicates } from '../reading/steps.ts'
 import { authoritativeMachines } from './observations.ts'
 import { idsInCall } from './records.ts'
 import type { DesignRun } from './run-scenario.ts'
@@ -44,9 +46,7 @@ const executionsOf = ({ plan }: DesignRun, { spans }: RequestTrace, step: Step):
   const finished = spans
     .filter(
       span =>
-        (span.step === step || undos.includes(span.step as Step)) &&
-        span.to.part === step.target &&
-        answerOf(span) === 'ok',
+        [step, ...undos].some(each => each === span.step) && span.to.part === step.target && answerOf(span) === 'ok',
     )
     .sort((a, b) => (a.finished?.index ?? 0) - (b.finished?.index ?? 0))
   return [...groupBy(finished, span => idsInCall(span)[0] ?? '')].map(([id, calls]) => {
@@ -60,7 +60,7 @@ const storedOf = (run: DesignRun, trace: RequestTrace, steps: readonly [Step, ..
   const [{ target, name, action }] = steps
   const holdings = holdingsIn(run)(target).get(trace.op.id) ?? []
   const undos = action === 'call' && holdings.length > 1 ? steps.flatMap(step => undosOf(run.plan, step)) : []
-  const isCounted = action === 'call' || steps.some(({ unique }) => !unique)
+  const isCounted = action === 'call' || steps.some(savesDuplicates)
   // Another step of this name may have left something under another id.
   const ids = holdings.length > 1 ? steps.flatMap(step => callsFor(trace, step)).flatMap(idsInCall) : null
   return holdings

@@ -2,12 +2,12 @@
 
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import type { Step } from '../reading/plan.ts'
+import type { EnqueueStep } from '../reading/steps.ts'
 import { answerOf, noteOf, type RequestTrace, type Span, type SpanNote, type Stamp } from './spans.ts'
 
 /** The work that one `enqueue` left for one app. If the request was repeated, several messages stand for it. */
 export interface EnqueuedJob {
-  readonly step: Step
+  readonly step: EnqueueStep
   readonly consumer: string
   readonly queued: Stamp
   readonly deliveries: readonly Span[]
@@ -22,8 +22,8 @@ export const isUncountedDelivery = ({ from: { part }, loss, arrived, timedOut }:
 
 export const jobsOf = ({ spans }: RequestTrace): readonly EnqueuedJob[] => {
   const accepted = spans.filter(span => span.to.part.kind === 'queue' && answerOf(span) === 'ok')
-  return [...groupBy(accepted, ({ step }) => step as Step)].flatMap(([step, [first]]) =>
-    (step.at.kind === 'queue' ? step.at.consumers : []).map(consumer => {
+  return [...groupBy(accepted, ({ step }) => step as EnqueueStep)].flatMap(([step, [first]]) =>
+    step.at.consumers.map(consumer => {
       const deliveries = spans.filter(
         span =>
           span.kind === 'delivery' &&

@@ -1,5 +1,6 @@
 // What a run shows about its machines.
-import { hasNoPrimary, type Machine, type Part, replicationOf, takeoverNeedsMajority } from '../reading/plan.ts'
+import type { Machine, MachineGroup, Part } from '../reading/parts.ts'
+import { hasNoPrimary, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
 import type { DesignRecording } from './recorder.ts'
 import type { DesignRun } from './run-scenario.ts'
 import type { RequestTrace, Span, StatusChange } from './spans.ts'
@@ -52,7 +53,7 @@ export const lackedMajority = (run: DesignRecording, part: Part, { fromUs, toUs 
 
 /** The machine that had last become a database's primary by then, even if it is down. */
 export const primaryAt = ({ takeovers }: DesignRecording, part: Part, atUs: number): Machine =>
-  takeovers.findLast(note => note.machine.part === part && note.atUs <= atUs)?.machine ?? (part.machines[0] as Machine)
+  takeovers.findLast(note => note.machine.part === part && note.atUs <= atUs)?.machine ?? part.machines[0]
 
 /** The machines whose data counts at the end of a run: the latest primary, or all if the part has no primary. */
 export const authoritativeMachines = (run: DesignRun, part: Part): readonly Machine[] => {
@@ -66,5 +67,5 @@ export const authoritativeMachines = (run: DesignRun, part: Part): readonly Mach
 export const tracesOf = ({ traces }: DesignRecording, request: string): readonly RequestTrace[] =>
   [...traces.values()].filter(trace => trace.request.name === request)
 
-export const spansToPart = ({ spansTo }: DesignRecording, { machines }: Pick<Part, 'machines'>): readonly Span[] =>
+export const spansToPart = ({ spansTo }: DesignRecording, { machines }: MachineGroup): readonly Span[] =>
   machines.flatMap(machine => spansTo.get(machine) ?? [])

@@ -6,7 +6,8 @@ import type { MessageRecord, TraceCause, TraceEffect, TraceEvent } from '#/engin
 import { NOTE_TEXTS, TAKEOVER_NOTES } from '#/engine/kernel/trace-texts.ts'
 import { callIdOf, handoverIn } from '#/engine/protocols/services/app-state.ts'
 import { contentOf, type TracedMessage } from '../compiling/traced-protocol.ts'
-import type { DesignPlan, Machine, Request } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import { type DesignPlan, findStep, type Request } from '../reading/plan.ts'
 import {
   type Link,
   type LinkCut,
@@ -218,7 +219,7 @@ export class Recorder implements DesignRecording {
     }
     if (from.part.kind === 'app') return this.#spanWithCallId(spans, from, content.parent) ?? null
     if (from.part.kind === 'relay') {
-      const commit = this.#plan.steps.get(content.step ?? '')?.parent
+      const commit = findStep(this.#plan, content.step)?.parent
       return (
         spans.findLast(({ step, call, started }) => step === commit && call.parent === content.parent && started) ??
         null
@@ -240,7 +241,7 @@ export class Recorder implements DesignRecording {
       trace,
       parent,
       children: [],
-      step: this.#plan.steps.get(call.step ?? '') ?? parent?.step ?? null,
+      step: findStep(this.#plan, call.step) ?? parent?.step ?? null,
       from,
       to,
       call,

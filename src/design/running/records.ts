@@ -4,7 +4,7 @@ import type { JsonObject } from '#/engine/kernel/json.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { handoverIn } from '#/engine/protocols/services/app-state.ts'
 import { idInKey, nameInKey, undoNameOf } from '#/engine/protocols/services/record-key.ts'
-import type { Step } from '../reading/plan.ts'
+import type { Step } from '../reading/steps.ts'
 import { answerOf, type RequestTrace, type Span, type SpanNote } from './spans.ts'
 
 /** The ids under which a call was made: those in the keys of its records, or the one that it hands over. */

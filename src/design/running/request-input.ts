@@ -1,5 +1,6 @@
 import type { Json } from '#/engine/kernel/json.ts'
-import type { Request, Step } from '../reading/plan.ts'
+import type { Request } from '../reading/plan.ts'
+import { readsRecord, type Step } from '../reading/steps.ts'
 import type { DesignRecording } from './recorder.ts'
 import { idsInCall } from './records.ts'
 import { callsFor, isConfirmed, type RequestTrace } from './spans.ts'
@@ -15,7 +16,7 @@ const recordIdOf = (trace: RequestTrace, name: string): string | undefined => {
 
 /** A request that reads a record which it does not save itself asks for the newest that was confirmed by `byUs`. */
 export const inputOf = ({ traces }: DesignRecording, request: Request, value: number | null, byUs: number): Json => {
-  const wanted = request.allSteps.filter(({ record, name }) => record && savesOf(request, name).length === 0)
+  const wanted = request.allSteps.filter(step => readsRecord(step) && savesOf(request, step.name).length === 0)
   if (wanted.length === 0) return value
   const confirmed = [...traces.values()]
     .filter(({ op }) => isConfirmed(op) && (op.returnedUs ?? 0) <= byUs)

@@ -8,16 +8,17 @@ import type { SimSpec } from '#/engine/sim/spec.ts'
 import type { World } from '#/engine/sim/world.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { SLOWDOWN } from '../faults/slow-acts.ts'
+import { failsOver, isReplicated } from '../reading/parts.ts'
 import {
-  type App,
+  consumersOf,
   type DesignPlan,
-  failsOver,
-  isReplicated,
+  longestDistanceMsOf,
   partOf,
   partsOfKind,
   patienceMsOf,
 } from '../reading/plan.ts'
 import { longestWorkMsOf } from '../reading/step-times.ts'
+import { withAction } from '../reading/steps.ts'
 
 /** These timers never stop firing, so they are no sign of unfinished work. */
 const ROUTINE_TIMERS = new Set(['heartbeat', 'election', 'beat', 'elect', 'gossip', 'probe', 'poll', 'check'])
@@ -45,10 +46,8 @@ export interface RestTimes {
 const longestRoundMsOf = (plan: DesignPlan): number =>
   Math.max(
     0,
-    ...[...plan.steps.values()].flatMap(({ at, steps }) =>
-      at.kind === 'queue'
-        ? at.consumers.map(app => at.redeliverMs + longestWorkMsOf(partOf(plan, app) as App, steps))
-        : [],
+    ...withAction(plan.steps.values(), 'enqueue').flatMap(({ at, steps }) =>
+      consumersOf(plan, at).map(app => at.redeliverMs + longestWorkMsOf(app, steps)),
     ),
   )
 
@@ -63,10 +62,9 @@ const longestRequestMsOf = (plan: DesignPlan): number => {
 }
 
 export const restTimesOf = (plan: DesignPlan): RestTimes => {
-  const farthestMs = Math.max(0, ...Object.values(plan.design.distances ?? {}))
   const databases = partsOfKind(plan, 'database').filter(isReplicated)
   const catchUpsMs = databases.map(part => (failsOver(part) ? HEARTBEATS_TO_CATCH_UP * heartbeatMsOf(part) : GOSSIP_MS))
-  const settleMs = Math.max(1.1 * POLL_INTERVAL_MS, ...catchUpsMs) + 6 * farthestMs
+  const settleMs = Math.max(1.1 * POLL_INTERVAL_MS, ...catchUpsMs) + 6 * longestDistanceMsOf(plan)
   const checkMs = Math.max(0, ...partsOfKind(plan, 'balancer').map(balancer => balancer.checkMs))
   const skipsChecks = checkMs <= MAX_SKIPPED_CHECK_MS
   const failoverMs = Math.max(0, ...databases.map(part => part.failoverMs))

@@ -7,7 +7,9 @@ import type { LossReason, NodeStatus } from '#/engine/kernel/trace.ts'
 import { CONNECTION_REFUSED, DECLINED, NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { abortedIndexOf } from '#/engine/protocols/services/app-state.ts'
 import type { Call, CallReply } from '#/engine/protocols/shared/call.ts'
-import { carrierOf, failuresBefore, flatten, type Machine, type Request, type Step } from '../reading/plan.ts'
+import type { Machine } from '../reading/parts.ts'
+import type { Request } from '../reading/plan.ts'
+import { carrierOf, failuresBefore, flatten, type Step } from '../reading/steps.ts'
 
 /** When something happened. `index` is that of its event, and orders what happened in the same microsecond. */
 export interface Stamp {
@@ -57,6 +59,11 @@ export interface Span {
   /** What the callee noted while it served this call. */
   readonly notes: SpanNote[]
 }
+
+/** A span that belongs to a step, as all do but those of clients. */
+export type StepSpan = Span & { readonly step: Step }
+
+export const hasStep = (span: Span): span is StepSpan => span.step !== null
 
 /** A write on its way between two machines of a database. A lost one is recorded again when it is lost. */
 export interface Copy extends Stamp {
@@ -160,14 +167,17 @@ export const chainTo = (span: Span): readonly Span[] =>
 export const rootsOf = ({ spans }: RequestTrace): readonly Span[] => spans.filter(({ parent }) => parent === null)
 
 /** The calls that an app server made for a step. */
-export const callsFor = ({ spans }: RequestTrace, step: Step): readonly Span[] =>
-  spans.filter(span => span.step === carrierOf(step) && span.from.part === step.runner)
+export const callsFor = ({ spans }: RequestTrace, step: Step): readonly StepSpan[] =>
+  spans.filter((span): span is StepSpan => span.step === carrierOf(step) && span.from.part === step.runner)
 
 /** Whether a request had to do a step. A step in a fallback is due only once something in that fallback has worked. */
 export const wasDue = ({ spans }: RequestTrace, step: Step): boolean => {
   const [failed] = failuresBefore(step)
   const fallback = flatten(failed?.otherwise ?? [])
-  return failed === undefined || spans.some(span => fallback.includes(span.step as Step) && outcomeOf(span) === 'ok')
+  return (
+    failed === undefined ||
+    spans.some(span => hasStep(span) && fallback.includes(span.step) && outcomeOf(span) === 'ok')
+  )
 }
 
 export const isConfirmed = ({ outcome, output }: Operation): boolean => outcome === 'ok' && output !== DECLINED

@@ -1,4 +1,4 @@
-import { type Machine, partOf, requestOf } from '#/design/reading/plan.ts'
+import { partOf, requestOf } from '#/design/reading/plan.ts'
 import { type DesignRecording, Recorder } from '#/design/running/recorder.ts'
 import type { Span } from '#/design/running/spans.ts'
 import { nodeId } from '#/engine/kernel/ids.ts'
@@ -19,7 +19,7 @@ const closeIfGivenUp = (span: Span): void => {
 export const recordingOf = memoizeWeakly(({ incident, events }: HardSimulation): DesignRecording => {
   const plan = ticketShopPlanOf(incident, isReplicaFar(incident))
   // Scripts and exports are no part of the design, but their reads count in the metrics.
-  const phone = partOf(plan, CUSTOMERS).machines[0] as Machine
+  const phone = partOf(plan, CUSTOMERS).machines[0]
   const scripts = [...backgroundClientsOf(incident).keys()].map(nodeId).map(id => [id, { ...phone, id }] as const)
   // The key of a page is its concert, and a reminder leaves a job as an order does.
   const recorder = new Recorder({ ...plan, machines: new Map([...plan.machines, ...scripts]) }, ({ kind }) =>

@@ -1,5 +1,6 @@
 // What an engineer can tell from a file without running it. For most promises that is nothing.
-import { ancestorsOf, flatten, isGroup, requestOf } from '#/design/reading/plan.ts'
+import { requestOf } from '#/design/reading/plan.ts'
+import { ancestorsOf, flatten, isGroup } from '#/design/reading/steps.ts'
 
 const isEffect = ({ action }) => ['save', 'call', 'invoke'].includes(action)
 const lineOf = step => [step, ...ancestorsOf(step)]
@@ -30,7 +31,7 @@ export const expectedVerdictOf = (plan, promise): 'holds' | 'breaks' | undefined
   if ('once' in promise) {
     const [step, ...others] = named(promise.once)
     const isRepeated = clients.retries > 0 || lineOf(step).some(each => !isGroup(each) && each.retries > 0)
-    const isSafe = each => hasOneId(each, clients) && each.unique
+    const isSafe = each => hasOneId(each, clients) && (each.action !== 'save' || each.unique)
     const isBare = step.action === 'save' ? !step.unique : !step.key
     return verdict(
       others.length === 0 && isSafe(step) && !flatten(step.steps).some(isEffect),

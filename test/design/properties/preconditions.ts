@@ -100,7 +100,8 @@ export const meetsPrecondition = ({ run, harm, cause, participants }: Excerpt): 
     'marked-too-early': () => noted(NOTE_TEXTS.stopsEarly),
     'check-then-record': () =>
       wasRepeated && allSteps.some(({ action, stopIfDone }) => action === 'read' && stopIfDone),
-    'no-unique-constraint': () => wasRepeated && allSteps.some(({ unique, target }) => !unique && target === part),
+    'no-unique-constraint': () =>
+      wasRepeated && allSteps.some(({ action, unique, target }) => action === 'save' && !unique && target === part),
     'refused-halfway': () => (part.kind === 'provider' ? notedHere(NOTE_TEXTS.declines) : isSoldOut),
     'write-missing': () => part.kind === 'database' && notedHere(NOTE_TEXTS.applied) && (wasOut || isCut),
     'only-copy': () =>

@@ -1,5 +1,6 @@
 import type { ProseBlock } from '#/course/content/lesson/prose.ts'
-import type { DesignPlan, Part, Wire } from '#/design/reading/plan.ts'
+import type { Part } from '#/design/reading/parts.ts'
+import type { DesignPlan, Wire } from '#/design/reading/plan.ts'
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { escapeMermaid } from '#/tui/screens/share/diagrams.ts'
 

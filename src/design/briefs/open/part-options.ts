@@ -1,6 +1,6 @@
 // The changes that an open brief offers for a part.
 import type { DesignChange, Settings } from '#/design/changing/apply-changes.ts'
-import type { App, Cache, Clients, Database, Part, Queue } from '#/design/reading/plan.ts'
+import type { App, Cache, Clients, Database, Part, Queue } from '#/design/reading/parts.ts'
 import type { PartDefinition } from '#/design/reading/schema.ts'
 import type { BriefOffer } from './offer-schema.ts'
 import { amounts, asCount, asDuration, priceTagOf, yesOrNo } from './option-values.ts'

@@ -2,7 +2,7 @@
 import { describeLongFault, shortestFaultOf } from '#/design/explaining/describe-long-faults.ts'
 import { mechanismTextsOf } from '#/design/explaining/mechanisms.ts'
 import type { DataPromise } from '#/design/reading/demands.ts'
-import { partOf } from '#/design/reading/plan.ts'
+import { findStep, partOf } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import { formatCount, pluralOf } from '#/engine/kernel/plural.ts'
@@ -18,7 +18,7 @@ export const titleOf = ({ design }: OwnDesign, findings: readonly [DesignFinding
   const plan = planOf(design)
   // The part that a request never reached is not to blame for the gap.
   const parts = findings.map(({ example: { mechanism, part, step } }) =>
-    mechanism === 'gap-between-steps' ? `no ${plan.steps.get(step ?? '')?.name}` : partOf(plan, part).called,
+    mechanism === 'gap-between-steps' ? `no ${findStep(plan, step)?.name}` : partOf(plan, part).called,
   )
   const named = parts.length <= MAX_PARTS_NAMED ? joinWithAnd(parts) : `${parts.length} parts`
   return kind === 'dependency' ? `Requests depend on ${named}` : `${mechanismTextsOf(design, example).name} (${named})`

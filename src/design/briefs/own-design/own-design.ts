@@ -9,10 +9,10 @@ import {
   isAboutReads,
 } from '#/design/reading/demands.ts'
 import type { DesignPlan } from '#/design/reading/plan.ts'
-import { canBeRefused } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import { type ScaledDesign, scaleLoad } from '#/design/reading/scale-load.ts'
 import type { Design } from '#/design/reading/schema.ts'
+import { canBeRefused } from '#/design/reading/steps.ts'
 import { lookup } from '#/engine/kernel/lookup.ts'
 import type { OwnDesignFile } from './own-design-schema.ts'
 

@@ -15,8 +15,9 @@ import { deriveDays } from '#/design/faults/derived-days.ts'
 import { judgeRun } from '#/design/judging/judge-run.ts'
 import { type Lapse, type Lapses, noteLapses, promiseAgainst } from '#/design/judging/lapses.ts'
 import type { DataPromise } from '#/design/reading/demands.ts'
-import { type DesignPlan, partOf, type Step } from '#/design/reading/plan.ts'
+import { type DesignPlan, findStep, partOf } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
+import type { Step } from '#/design/reading/steps.ts'
 import { designErrorsOf } from '#/design/reading/validate-design.ts'
 import { runScenario } from '#/design/running/run-scenario.ts'
 import { isSameJson, type Json } from '#/engine/kernel/json.ts'
@@ -124,7 +125,7 @@ export const trialsFor = (
   const { own } = search
   const plan = planOf(own.written)
   const problems = findings.map(({ examples, example, requests, promises }) => {
-    const blamed = [...new Set([example, ...examples].flatMap(({ step }) => plan.steps.get(step ?? '') ?? []))]
+    const blamed = [...new Set([example, ...examples].flatMap(({ step }) => findStep(plan, step) ?? []))]
     return { plan, part: partOf(plan, example.part), requests, blamed, promises }
   })
   const trials = new Map<string, RemedyTrial>()

@@ -1,7 +1,8 @@
 // The diagram of an open brief, with the selected step or part marked. A queue adds three boxes, and then a small
 // terminal has no room for all names. So it shows what comes before the jobs, or the selected job.
-import { carrierOf, type DesignPlan, jobsAround, type Step } from '#/design/reading/plan.ts'
+import type { DesignPlan } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
+import { carrierOf, type JobStart, jobsAround } from '#/design/reading/steps.ts'
 import type { SystemShape } from '#/engine/pictures/shapes/system.ts'
 import { hasWholeNames, systemPanel } from '#/tui/stage/diagram/system/system-panel.ts'
 import { type Line, line } from '#/tui/terminal/line.ts'
@@ -29,10 +30,10 @@ const isLegible = (system: SystemShape, { size }: ScreenContext, rows: number): 
 }
 
 /** The names of the parts that a job uses, which is given by its first step. Without a job, those that come before. */
-const partsOf = (plan: DesignPlan, job: Step | undefined): readonly string[] => {
+const partsOf = (plan: DesignPlan, job: JobStart | undefined): readonly string[] => {
   const calls = [...plan.steps.values()].filter(step => jobsAround(step)[0] === job && carrierOf(step) === step)
   const entrances = job
-    ? [(job.parent as Step).at]
+    ? [job.parent.at]
     : [...plan.parts.values()].filter(({ kind }) => kind === 'clients' || kind === 'balancer')
   return [...entrances, ...calls.flatMap(({ runner, at, target }) => [runner, at, target])].map(({ name }) => name)
 }

@@ -3,9 +3,11 @@
 import type { Brief } from '#/design/briefs/brief-schema.ts'
 import { type BoardSubject, stepIdOf } from '#/design/briefs/open/subject.ts'
 import { describePart } from '#/design/explaining/describe-design.ts'
-import type { DesignPlan, Part, Step } from '#/design/reading/plan.ts'
+import type { Part } from '#/design/reading/parts.ts'
+import type { DesignPlan } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import type { Design } from '#/design/reading/schema.ts'
+import { type Step, sendsKey, stopsIfDone } from '#/design/reading/steps.ts'
 import { innerStepsOf, usesOutbox, type WrittenStep, writtenStepsOf } from '#/design/reading/written-steps.ts'
 import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
 import { formatCount } from '#/engine/kernel/plural.ts'
@@ -91,12 +93,13 @@ const wordsFor = (flags: { readonly [word: string]: unknown }): readonly string[
 /** Its settings, each in a word or two. */
 export const tagsOf = (entry: ListedSubject): readonly string[] => {
   if ('step' in entry) {
-    const { timeoutMs, key, breaker, optional, undo } = entry.settings
+    const { timeoutMs, breaker, optional, undo } = entry.settings
+    const key = sendsKey(entry.settings)
     const cache = entry.step.at.kind === 'cache'
     return [
       formatDuration(timeoutMs),
       ...retriesOf(entry.settings),
-      ...wordsFor({ key, breaker, optional, cache, undo, 'stops a repeat': entry.step.stopIfDone }),
+      ...wordsFor({ key, breaker, optional, cache, undo, 'stops a repeat': stopsIfDone(entry.step) }),
     ]
   }
   const { part } = entry
