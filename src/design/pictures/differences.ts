@@ -9,9 +9,9 @@ const fingerprintOfPart = (part: Part | undefined): string =>
 /** What a step does, where, and when among the others of its request. The steps within it are compared separately. */
 const fingerprintOfStep = (plan: DesignPlan, step: Step | undefined, other: DesignPlan): string | null => {
   if (step === undefined) return null
-  const { at, target, runner, parent, steps, otherwise, path, ...settings } = step
+  const { at, target, runner, parent, steps, otherwise, undo, undoes, path, ...settings } = step
   const shared = plan.requests.get(step.request)?.allSteps.filter(({ id }) => other.steps.has(id))
-  return JSON.stringify([settings, at.name, target.name, runner.name, shared?.indexOf(step)])
+  return JSON.stringify([settings, at.name, target.name, runner.name, undo?.id, shared?.indexOf(step)])
 }
 
 /** Selects the parts of `plan`, and the wires of its steps, that are different or missing in any of the `others`. */

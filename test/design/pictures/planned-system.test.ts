@@ -7,6 +7,7 @@ import { runScenario } from '#/design/running/run-scenario.ts'
 import { runToCompletion } from '#/engine/kernel/sliced.ts'
 import { driveBrief } from '../briefs/brief-driver.ts'
 import { DIRECT, design, lastRound, QUEUED } from '../briefs/tickets.ts'
+import { smallDesign } from '../properties/small-design.ts'
 
 const partOf = (system, name) => system.parts.find(({ id }) => id === name)
 
@@ -54,4 +55,12 @@ it.each([
     ...wires.flatMap(wire => (wire.isOnPath ? `${wire.from}>${wire.to}` : [])),
   ]
   expect(marked.sort()).toEqual(touched.toSorted())
+})
+
+it('a step that gains an undo is marked', () => {
+  const planWith = options =>
+    planOf(smallDesign(`{ call: charge, at: bank${options} }, { save: order, at: db }`).design)
+  const plan = planWith('')
+  const { wires } = withDifferencesMarked(plannedSystemOf(plan), plan, [planWith(', undo: refund')])
+  expect(wires.filter(({ isOnPath }) => isOnPath).map(({ to }) => to)).toEqual(['bank'])
 })
