@@ -6,15 +6,36 @@ import type { RunningTerminal, TerminalSettings } from './terminal.ts'
 /** Waits for a screen that stands still, and shows it for this long. The film begins with the first. */
 export type Show = (wanted: string | RegExp, ms: number) => Promise<void>
 
-export interface PictureScript extends Pick<TerminalSettings, 'args' | 'cols'> {
+export interface PictureScript extends Pick<TerminalSettings, 'args' | 'cols' | 'env'> {
   readonly title: string
   /** The film opens on the first screen that matches, before it plays from the start. */
   readonly opensOn?: RegExp
-  /** A viewer that does not animate gets only the last screen. Unless `isFilmed`, mere motion can be left out. */
+  /** A viewer that does not animate gets only the last screen. Unless `isFilmed`, motion and editors can be left out. */
   play(terminal: RunningTerminal, show: Show, isFilmed: boolean): Promise<void>
 }
 
 const [RIGHT, DOWN, ESCAPE] = ['\x1b[C', '\x1b[B', '\x1b']
+
+const IDEMPOTENCY_KEY = ', key: order'
+
+const addKeyInVim = async (terminal: RunningTerminal, show: Show): Promise<void> => {
+  terminal.send('e')
+  await show('const charge', 1000)
+  terminal.send('?const charge\r$hi')
+  await show('INSERT', 1500)
+  for (const character of IDEMPOTENCY_KEY) {
+    terminal.send(character)
+    await show('INSERT', 150)
+  }
+  await show(`amount${IDEMPOTENCY_KEY} }`, 2500)
+  terminal.send(`${ESCAPE}ZZ`)
+}
+
+const addKeyToFile = (file: string): void =>
+  writeFileSync(
+    file,
+    readFileSync(file, 'utf8').replace('{ customer, amount }', `{ customer, amount${IDEMPOTENCY_KEY} }`),
+  )
 
 export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
   'docs/experiment.svg': {
@@ -59,24 +80,25 @@ export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
   'docs/exercise.svg': {
     title: 'netsplit: a retry charges twice, until the code is given an idempotency key',
     args: ['exercise', 'pay-once'],
+    opensOn: /▸.*charged twice/,
     cols: 90,
+    // The film shows no cursor, so Vim highlights the line that it is on.
+    // cspell:ignore cursorline cterm ctermbg
+    env: { EDITOR: "vim --clean -c 'set background=dark number cursorline | hi CursorLine cterm=NONE ctermbg=18' +$" },
     play: async (terminal, show, isFilmed) => {
       await terminal.runUntil('You run the shop')
       terminal.send('\r')
       await terminal.runUntil('n another run')
       terminal.send('\r')
-      await show(/▸.*charged twice/, 1500)
+      await terminal.runUntil(/▸.*charged twice/)
       if (isFilmed) {
         terminal.send(' ')
-        await terminal.runUntil(/▸.*sends order/)
-        await show(/▸.*charged twice/, 2500)
+        await show(/▸.*sends order/, 0)
       }
-      const file = join(terminal.home, 'netsplit-exercises', 'pay-once.ts')
-      writeFileSync(
-        file,
-        readFileSync(file, 'utf8').replace('{ customer, amount }', '{ customer, amount, key: order }'),
-      )
-      await show(/▸.*Every rule holds/, 1000)
+      await show(/▸.*charged twice/, 3000)
+      if (isFilmed) await addKeyInVim(terminal, show)
+      else addKeyToFile(join(terminal.home, 'netsplit-exercises', 'pay-once.ts'))
+      await show(/▸.*Every rule holds/, 3000)
     },
   },
   'docs/design.svg': {
