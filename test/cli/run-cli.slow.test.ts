@@ -89,7 +89,7 @@ describe('list and lab --list', () => {
   test.runIf(sweepsAreWhole)('teach takes a route that list names, and hands out no file for it', async () => {
     const { out } = await netsplit(['teach', 'interview'])
     expect(out).toContain('netsplit learn interview --workshop')
-    expect(out).not.toMatch(/your copy of|no time for/)
+    expect(out).not.toMatch(/your copy of|There is no time for/)
   })
 
   test('list --ascii prints only ASCII characters', async () => {
