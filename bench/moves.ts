@@ -48,9 +48,8 @@ const msOfMove = async ({ open, round }: (typeof RUNS)[number], nth: number): Pr
     await setImmediate()
   }
   const { screen } = trial
-  const hasMadeAll =
-    (screen.kind === 'experiment' || screen.kind === 'sandbox') && screen.state.plan.acts.length === count
-  if (!hasMadeAll) throw new Error('some moves were refused')
+  const acts = screen.kind === 'experiment' || screen.kind === 'sandbox' ? screen.state.plan.acts : []
+  if (acts.filter(({ isAdded }) => !isAdded).length !== count) throw new Error('some moves were refused')
   return sum(times.slice(-SAMPLE_MOVES)) / SAMPLE_MOVES
 }
 

@@ -219,10 +219,19 @@ export const startSession = (scene: ExperimentScene, plan: ExperimentPlan): LabS
     { isRecorded: true },
   )
 
-/** The run that `startSession` gives, at an unspecified time. It reuses `earlier` if the plan only adds actions. */
-export const resumeSession = (scene: ExperimentScene, plan: ExperimentPlan, earlier: LabSession): LabSession =>
-  (earlier.lab === labOf(scene, plan) && earlier.resumeWith(scriptOf(scene.baseline, plan))) ||
-  startSession(scene, plan)
+/**
+ * The run that `startSession` gives, at an unspecified time. It reuses the first of the `earlier` runs to which the plan
+ * only adds actions.
+ */
+export const resumeSession = (
+  scene: ExperimentScene,
+  plan: ExperimentPlan,
+  ...earlier: readonly LabSession[]
+): LabSession => {
+  const [lab, script] = [labOf(scene, plan), scriptOf(scene.baseline, plan)]
+  const resumed = earlier.values().map(session => session.lab === lab && session.resumeWith(script))
+  return resumed.find(Boolean) || startSession(scene, plan)
+}
 
 export const runCodeOf = ({ baseline }: ExperimentScene, plan: ExperimentPlan, atUs: number, endUs: number): string =>
   formatRunCode(baseline.lab, {

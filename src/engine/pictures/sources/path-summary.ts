@@ -51,7 +51,10 @@ const withMessage = (
 }
 
 const withFate = (summary: Summary, message: MessageRecord, fate: 'arrived' | 'lost'): Summary => {
-  const index = summary.findIndex(({ ids }) => ids.includes(originalOf(message).id))
+  const original = originalOf(message).id
+  // The bundles that have a fate are long, and only a copy or a second fate is found in them.
+  const underWay = summary.findIndex(({ fate, ids }) => !fate && ids.includes(original))
+  const index = underWay < 0 ? summary.findIndex(({ ids }) => ids.includes(original)) : underWay
   const old = summary[index]
   if (old === undefined) return summary
   const ids = old.ids.filter(id => id !== message.id)
@@ -76,7 +79,9 @@ export const observeSummary = (
   run: RunView,
   boxes: readonly MessageBox[],
 ): Summary => {
-  let summary = event.cause.type === 'deliver' ? withFate(before, event.cause.message, 'arrived') : before
+  const { cause } = event
+  let summary =
+    cause.type === 'deliver' && linkOf(cause.message, boxes) ? withFate(before, cause.message, 'arrived') : before
   if (startsAfresh(event, run)) summary = summary.filter(({ fate }) => fate === undefined)
   for (const effect of event.effects) {
     const message = sentMessageOf(effect, event)
@@ -90,7 +95,7 @@ export const observeSummary = (
       }
       summary = withMessage(summary, message, kind)
     }
-    if (effect.type === 'lost') summary = withFate(summary, effect.message, 'lost')
+    if (effect.type === 'lost' && linkOf(effect.message, boxes)) summary = withFate(summary, effect.message, 'lost')
   }
   return summary
 }

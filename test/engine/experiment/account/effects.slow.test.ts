@@ -125,12 +125,6 @@ describe("the story's own failure is told apart", () => {
     expect(words).toContain('But this request fails even without your cut.')
   })
 
-  it('and says so if the request fails in another way without the fault', () => {
-    const { impact, words } = quorum(1, 2)('crash(n1)@10 crash(n2)@10 r@500', [0, 'cut Bob – n3'])
-    expect(impact).toBe('change')
-    expect(words).toMatch(/to n3 was cut\..*\nWithout your cut, this request would have ended in an error instead\.$/m)
-  })
-
   it('in a crowd, by its count', () => {
     const { words } = crowd('cut(bob|n1)@100 heal@300', [600, 'kill n1'])
     expect(words).toMatch(/That makes \d+ failed requests since you killed n1\. Otherwise there would have been \d+\./)

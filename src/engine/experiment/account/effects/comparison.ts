@@ -6,7 +6,6 @@ import {
   type ExperimentScene,
   logEntryOf,
   resumeSession,
-  startSession,
   type TimedAct,
 } from '#/engine/experiment/plan.ts'
 import { advanceWithinLimit } from '#/engine/experiment/rest.ts'
@@ -44,15 +43,21 @@ export const faultsIn = ({ acts }: ExperimentPlan): readonly TimedAct[] =>
 /** The faults of a list are tried in turn, each with and without a request, so several unbroken runs are kept. */
 const MAX_KEPT_RUNS = 6
 
+type KeptRuns = Map<string, { readonly session: LabSession; readonly traffic: StoryTraffic }>
+
+/** A try leaves out only its own fault. Its runs are kept apart, or they would push out the one that the account needs. */
 const keptRunsOf = memoizeWeakly(
-  (_: ExperimentScene) => new Map<string, { session: LabSession; traffic: StoryTraffic }>(),
+  (_: ExperimentScene): Record<'withFaults' | 'withoutFaults', KeptRuns> => ({
+    withFaults: new Map(),
+    withoutFaults: new Map(),
+  }),
 )
 
 /** A request of the set-up may still be open when a fault strikes. */
 const wholeStoryOf = ({ baseline }: ExperimentScene): Baseline => ({ ...baseline, setupEndUs: 0 })
 
 function* playUnbroken(scene: ExperimentScene, plan: ExperimentPlan, untilUs: number): Sliced<StoryTraffic> {
-  const kept = keptRunsOf(scene)
+  const kept = keptRunsOf(scene)[faultsIn(plan).length > 0 ? 'withFaults' : 'withoutFaults']
   const key = canonicalJson([
     plan.settings,
     plan.acts.map(({ label, atUs, comesFirst = false, watchesFromUs = null }) => [
@@ -64,8 +69,8 @@ function* playUnbroken(scene: ExperimentScene, plan: ExperimentPlan, untilUs: nu
   ])
   const known = kept.get(key)
   if (known?.session.nowUs === untilUs) return known.traffic
-  const latest = [...kept.values()].at(-1)?.session
-  const start = known?.session ?? (latest ? resumeSession(scene, plan, latest) : startSession(scene, plan))
+  const latestFirst = Array.from(kept.values(), ({ session }) => session).reverse()
+  const start = known?.session ?? resumeSession(scene, plan, ...latestFirst)
   const session = yield* advanceWithinLimit(start, untilUs)
   const traffic = indexTraffic({ ...session.recorded, baseline: wholeStoryOf(scene) })
   kept.set(key, { session, traffic })
