@@ -69,7 +69,10 @@ it('three thousand keys and fifty resizes: no crash, no stuck state, memory boun
   }
   await expect.poll(isHome, { timeout: PATIENCE_MS, interval: 20 }).toBe(true)
   expect(residentMb(terminal.pid) ?? 0).toBeLessThan(400)
-  terminal.send('q')
+  // A resize overtakes the keys that are still queued, and those may lead away from home once more.
+  let hasExited = false
+  terminal.exited.then(() => (hasExited = true))
+  await expect.poll(() => hasExited || (isHome() && terminal.send('q')), { timeout: PATIENCE_MS }).toBe(true)
   expect((await terminal.exited).exitCode).toBe(0)
   expectRestored(terminal)
 })
