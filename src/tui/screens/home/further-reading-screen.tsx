@@ -11,11 +11,11 @@ import type { ScreenComponentProps, ScreenContext } from '#/tui/widgets/screen/c
 import { bodyColumnsOf, layoutOf } from '#/tui/widgets/screen/layout.ts'
 import type { PagedText, PagedView } from '#/tui/widgets/screen/paged-text.ts'
 import { Screen } from '#/tui/widgets/screen/screen.tsx'
+import { layOutPageStage } from '../lesson/draw-stage.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { switchListOf } from '../lesson/lesson-tools.ts'
 import { moreHeadingOf } from '../lesson/page-more.ts'
 import { pageStageOf } from '../lesson/page-run.ts'
-import { layOutPageStage } from '../lesson/page-stage.ts'
 import type { MenuState } from './menus.ts'
 
 type MoreState = Extract<MenuState, { readonly kind: 'more' }>

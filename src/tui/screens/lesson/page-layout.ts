@@ -23,13 +23,14 @@ import {
   PICTURE_LAYOUT,
   type Viewport,
 } from '#/tui/widgets/screen/layout.ts'
+import { layOutPageStage } from './draw-stage.ts'
 import { faultGoalOf } from './fault-keys.ts'
 import { type LessonState, lessonStateOf } from './lesson-state.ts'
 import { fitPage } from './page-lines.ts'
 import { pageStageOf } from './page-run.ts'
-import { layOutPageStage, planStage } from './page-stage.ts'
 import type { PageState } from './page-state.ts'
 import { sentenceOfStop } from './page-stop.ts'
+import { planStage } from './stage-plan.ts'
 import { isOnlyRead, isPageOfQuestions, puzzleOfPage, routineOfPage } from './tasks/kinds.ts'
 
 export type PageLayout = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { isPlaying } from '#/engine/player/playback-state.ts'
+import { layOutPageStage } from '#/tui/screens/lesson/draw-stage.ts'
 import { pageStageOf } from '#/tui/screens/lesson/page-run.ts'
-import { layOutPageStage } from '#/tui/screens/lesson/page-stage.ts'
 import { plainText } from '#/tui/terminal/line.ts'
 import { layoutOf } from '#/tui/widgets/screen/layout.ts'
 import { bundledCourse } from '../../../../support/bundled-course.ts'
