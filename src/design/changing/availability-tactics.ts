@@ -6,7 +6,7 @@ import { SLOWDOWN } from '../faults/slow-acts.ts'
 import { DEFAULTS } from '../reading/defaults.ts'
 import { leavesSomething } from '../reading/effects.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, ofKind } from '../reading/parts.ts'
+import { type App, longestCheckMsOf, ofKind } from '../reading/parts.ts'
 import { layersAbove, partsOfKind, requestOf } from '../reading/plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import { flatten, type Step, withAction, withAncestors } from '../reading/steps.ts'
@@ -103,13 +103,13 @@ export const AVAILABILITY_TACTICS = {
   checkHealth: problem => ({
     says: `Run at least two machines of ${problem.part.called}, with health checks`,
     changes: balancersOf(problem).flatMap(balancer => [
-      ...onParts([balancer], { checkMs: Math.min(balancer.checkMs || Infinity, MIN_CHECK_MS) }),
+      ...onParts([balancer], { checkMs: Math.min(balancer.checkMs ?? Infinity, MIN_CHECK_MS) }),
       ...twoMachines(problem),
     ]),
   }),
   relaxChecks: problem => ({
     says: 'Give the health checks more time',
-    changes: onParts(balancersOf(problem), ({ checkMs }) => ({ checkMs: 4 * checkMs })),
+    changes: onParts(balancersOf(problem), balancer => ({ checkMs: 4 * longestCheckMsOf([balancer]) })),
   }),
   failOverSooner: problem => ({
     says: 'Fail over sooner',

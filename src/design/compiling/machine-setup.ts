@@ -7,7 +7,7 @@ import { sum } from '#/engine/kernel/sum.ts'
 import { relayOptions } from '#/engine/protocols/queues/relay.ts'
 import { type Day, isAimed } from '../reading/demands.ts'
 import type { App, Cache, Clients, Database, Machine, Part } from '../reading/parts.ts'
-import { isReplicated, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
+import { countsReplication, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
 import {
   type DesignPlan,
   distanceMsOf,
@@ -53,7 +53,7 @@ export const cacheTimeoutMsOf = (plan: DesignPlan, cache: Cache): number => {
 
 /** The replicated stores have no capacity of their own, so each of their events is given this cost. */
 export const eventCostMsOf = (part: Part): number =>
-  part.kind === 'database' && part.capacity?.counts === 'messages' && isReplicated(part) ? 1000 / part.capacity.perS : 0
+  part.kind === 'database' && part.capacity && countsReplication(part) ? 1000 / part.capacity.perS : 0
 
 /**
  * A token bucket for a database whose capacity has been scaled down, and undefined for any other. It holds the queries
@@ -66,7 +66,7 @@ export const burstOf = (
 ): { readonly burst: number; readonly burstMs: number } | undefined => {
   if (part.capacity === null || part.capacity.queryMs >= 1000 / part.capacity.perS) return undefined
   const calls = sum([...steps.values()].flatMap(step => (step.target === part ? callsOf(step) : [])))
-  const eventsPerCall = eventCostMsOf(part) > 0 ? 2 * part.machines.length : 1
+  const eventsPerCall = countsReplication(part) ? 2 * part.machines.length : 1
   return { burst: (1 + calls) * eventsPerCall, burstMs: slowdown * part.capacity.queryMs }
 }
 
@@ -172,7 +172,7 @@ export const setupOf = (plan: DesignPlan, machine: Machine, day: DaySetup = {}):
       const retrying = { retries: backends.length - 1, retryAfter: 'refused-connection' }
       return {
         protocol: 'balancer',
-        config: { backends, policy: 'least-outstanding', checkMs: part.checkMs, timeoutMs, ...retrying },
+        config: { backends, policy: 'least-outstanding', checkMs: part.checkMs ?? 0, timeoutMs, ...retrying },
       }
     }
     case 'app':

@@ -17,7 +17,7 @@ const assumptionsOfBalancers = (plan: DesignPlan): readonly string[] => {
   const balancers = partsOfKind(plan, 'balancer')
   return [
     ...about(
-      balancers.filter(({ checkMs }) => checkMs > 0),
+      balancers.filter(({ checkMs }) => checkMs !== null),
       names => `If all health checks fail, ${names} refuses requests; an AWS ALB would try all servers.`,
     ),
     ...about(balancers, names => `After a refused connection, ${names} tries another machine; an ALB answers 502.`),

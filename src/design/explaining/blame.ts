@@ -6,7 +6,8 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { maxBy, sum } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import type { Machine, Part } from '../reading/parts.ts'
+import { CHECKS_TO_NOTICE } from '../faults/derived-days.ts'
+import { longestCheckMsOf, type Machine, type Part } from '../reading/parts.ts'
 import { behind, distanceMsOf, findStep } from '../reading/plan.ts'
 import { handlesFailure, type Step } from '../reading/steps.ts'
 import { type Period, spansToPart, wasOut } from '../running/observations.ts'
@@ -217,7 +218,7 @@ const causeOfGivingUp = (inquiry: Inquiry, span: Span): Diagnosis | undefined =>
 const causeOfEmptyPool = (run: DesignRun, span: Span): Diagnosis => {
   const { part } = span.to
   const app = behind(run.plan, part)
-  const checksUs = part.kind === 'balancer' ? 3 * msToUs(part.checkMs) : 0
+  const checksUs = CHECKS_TO_NOTICE * msToUs(longestCheckMsOf([part]))
   const period = { fromUs: span.sent.atUs - checksUs, toUs: span.sent.atUs }
   const out = app.machines.find(machine => wasOut(run, machine, period))
   return out ? causeOfOutage(run, out, period, span) : { mechanism: 'failed-health-checks', part: app, span }

@@ -5,7 +5,14 @@ import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type Database, failsOver, isReplicated, type Machine, type Part, replicationOf } from '../reading/parts.ts'
+import {
+  countsReplication,
+  type Database,
+  failsOver,
+  type Machine,
+  type Part,
+  replicationOf,
+} from '../reading/parts.ts'
 import { distanceMsOf } from '../reading/plan.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
@@ -112,10 +119,6 @@ const loadsOf = memoizeWeakly(({ plan, scenario }: DesignRun) => offeredLoadsOf(
 const demandOn = (run: DesignRun, part: Part): number | null => loadsOf(run).get(part)?.busy ?? null
 
 const STORM_SHARE = 1 / 3
-
-/** Whether the messages of replication use up some of a database's capacity, beside its queries. */
-const countsReplication = (part: Part): boolean =>
-  part.kind === 'database' && part.capacity?.counts === 'messages' && isReplicated(part)
 
 /** Whether the day's load would fit into a part, and yet many of the calls at it are retries. */
 export const isRetryStorm = (run: DesignRun, part: Part, calls: readonly Span[]): boolean =>

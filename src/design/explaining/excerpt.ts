@@ -144,6 +144,8 @@ export const versionOf = (
   return value === outputOf(harm.read) ? 'old' : 'other'
 }
 
-/** The distance between two machines, or 0 unless distance is to blame. */
-export const blamedDistanceMsOf = ({ run, cause }: Excerpt, from: Machine, to: Machine): number =>
-  cause?.mechanism === 'too-far' ? distanceMsOf(run.plan, from, to) : 0
+/** Null unless distance is to blame for the harm, and the machines are in distant places. */
+export const blamedDistanceMsOf = ({ run, cause }: Excerpt, from: Machine, to: Machine): number | null => {
+  const ms = distanceMsOf(run.plan, from, to)
+  return cause?.mechanism === 'too-far' && ms > 0 ? ms : null
+}

@@ -30,5 +30,5 @@ export const nameAndPlaceOf = (perspective: Perspective, machine: Machine): stri
 
 export const tellJourney = (perspective: Perspective, from: Machine, verb: string, to: Machine): string | null => {
   const ms = blamedDistanceMsOf(perspective.excerpt, from, to)
-  return ms > 0 ? `${nameOf(perspective, from)} ${verb} ${nameAndPlaceOf(perspective, to)}, ${ms} ms away` : null
+  return ms === null ? null : `${nameOf(perspective, from)} ${verb} ${nameAndPlaceOf(perspective, to)}, ${ms} ms away`
 }

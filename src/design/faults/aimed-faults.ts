@@ -15,7 +15,7 @@ import { raceScenarios } from './aimed-races.ts'
 import { staleReadScenarios } from './aimed-reads.ts'
 import { AIMED_DAY, AMPLE_STOCK_DAY, aimedScenario, FULL_STOCK_DAY, GAP_MS } from './aimed-scenario.ts'
 import { faultMsOf } from './derived-days.ts'
-import { detourAround, detourTo } from './forks.ts'
+import { detourAround, detourTo, NO_DETOUR } from './forks.ts'
 import { lastReadsOf, readsAt } from './probes.ts'
 import { after, type Cue, type Scenario, send } from './scenario.ts'
 import { timingOf } from './step-timing.ts'
@@ -46,7 +46,7 @@ function* requestScenarios(aim: Aim, request: string): Sliced<readonly Scenario[
   const target = { request, atMs, day: AIMED_DAY, others }
   const scenarios = [
     ...(yield* raceScenarios(aim, request)),
-    ...(yield* strikeScenarios(aim, { ...target, detour: detourTo() })).slice(1),
+    ...(yield* strikeScenarios(aim, { ...target, detour: NO_DETOUR })).slice(1),
   ]
   const fallible = aim.kinds.includes('errors') ? allSteps : []
   const detours = fallible.filter(changesPath).map(detourAround)
@@ -56,7 +56,7 @@ function* requestScenarios(aim: Aim, request: string): Sliced<readonly Scenario[
     scenarios.push(aimedScenario([...cues, after(atMs, send(plan, request))], faultIds))
   // A repeat that finds the last item gone stops there, which hides what it would do with a full stock.
   const needsFullStock = takes.some(({ stock }) => stock > 1) && allSteps.some(isEffect)
-  for (const detour of needsFullStock ? [detourTo(), ...detours] : [])
+  for (const detour of needsFullStock ? [NO_DETOUR, ...detours] : [])
     scenarios.push(...(yield* strikeScenarios(aim, { request, atMs, day: FULL_STOCK_DAY, others: [], detour })))
   return scenarios
 }

@@ -11,6 +11,8 @@ export const FULL_STOCK_DAY: Day = { title: 'aimed faults', about: '', lastsMs: 
 /** The usual day of an aimed run. Every stock is down to its last item, so that two customers compete for it. */
 export const AIMED_DAY: Day = { ...FULL_STOCK_DAY, stock: 1 }
 
+export const SOLD_OUT_DAY: Day = { ...FULL_STOCK_DAY, stock: 0 }
+
 /** For promises about reads, because a request that finds a stock empty never gets to its read. */
 export const AMPLE_STOCK_DAY: Day = { ...FULL_STOCK_DAY, stock: 1000 }
 
@@ -24,12 +26,7 @@ export const aimedScenario = (
   cues: readonly Cue[],
   faultIds: readonly string[] = [],
   day: Day = AIMED_DAY,
-): Scenario => ({
-  day,
-  seed: 1,
-  cues,
-  faultIds,
-})
+): Scenario => ({ day, seed: 1, cues, faultIds })
 
 /** Runs the cues to see which messages they cause, so that faults can be aimed at those. */
 export const rehearse = (plan: DesignPlan, cues: readonly Cue[], day: Day = AIMED_DAY): Sliced<DesignRun> =>

@@ -4,10 +4,9 @@ import type { History } from '#/engine/kernel/operation.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import type { TraceEvent } from '#/engine/kernel/trace.ts'
 import { openingMsOf, STRATEGY_NAMES } from '../compiling/compile-plan.ts'
-import { eventCostMsOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
 import { type Day, type DayFault, isDerived, subjectsOf } from '../reading/demands.ts'
-import type { Machine, Queue } from '../reading/parts.ts'
+import { countsReplication, type Machine, type Queue } from '../reading/parts.ts'
 import { consumersOf, type DesignPlan, machinesIn, partOf, partsOfKind } from '../reading/plan.ts'
 import {
   after,
@@ -151,7 +150,7 @@ export const cuesOfDay = (plan: DesignPlan, day: Day, seed: number): readonly Cu
   // No option can give events a cost, or keep a database as slow as it was before its capacity was scaled up. So
   // acts do that at the start of the run.
   const limited = partsOfKind(plan, 'database').filter(
-    part => eventCostMsOf(part) > 0 || (part.capacity && part.capacity.queryMs > 1000 / part.capacity.perS),
+    part => countsReplication(part) || (part.capacity && part.capacity.queryMs > 1000 / part.capacity.perS),
   )
   return [
     ...limited.map(part => atStart(...slowActs(plan, day, part, null))),

@@ -7,7 +7,7 @@ import { sum } from '#/engine/kernel/sum.ts'
 import { formatDuration } from '#/engine/kernel/time.ts'
 import { ELECTION_SHARE, heartbeatMsOf } from '../compiling/machine-setup.ts'
 import type { Day, DayFault } from '../reading/demands.ts'
-import { failsOver, type Part, servesStaleReads } from '../reading/parts.ts'
+import { failsOver, longestCheckMsOf, type Part, servesStaleReads } from '../reading/parts.ts'
 import { type DesignPlan, machinesIn, partsOfKind, patienceMsOf, requestOf, type Wire } from '../reading/plan.ts'
 import { carrierOf, withAction } from '../reading/steps.ts'
 import { type DayVerb, dayIdOf } from './scenario.ts'
@@ -25,7 +25,7 @@ const MIN_SLOW_MS = 50
 const LOST_PERCENT = 20
 const LAG_MS = 1000
 /** A balancer needs two failed checks, and the fault may begin just after one that passed. */
-const CHECKS_TO_NOTICE = 3
+export const CHECKS_TO_NOTICE = 3
 const RECOVERY_MS = 30_000
 /** Of a longer fault, only the beginning and the end have requests. */
 const MAX_LOADED_MS = { first: 45_000, last: 15_000 }
@@ -37,7 +37,7 @@ export const detectionMsOf = (plan: DesignPlan, part: Part): number => {
       ? ELECTION_SHARE.max * part.failoverMs
       : part.failoverMs + heartbeatMsOf(part)
   const balancers = partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name)
-  return CHECKS_TO_NOTICE * Math.max(0, ...balancers.map(({ checkMs }) => checkMs))
+  return CHECKS_TO_NOTICE * longestCheckMsOf(balancers)
 }
 
 /** Waits are taken to grow by at least this share of the time that passes, which limits the length of a day. */
@@ -98,7 +98,7 @@ const topUpsOf = (plan: DesignPlan, forMs: number): readonly (readonly [item: st
 const dayOf = (plan: DesignPlan, { title, about, fault, part, tests = [] }: DayOutline): Day => {
   const forMs = faultMsOf(plan, tests, part && 'freeze' in fault ? starvationMsOf(plan, part) : 0)
   const gap = { fromMs: BEFORE_FAULT_MS + MAX_LOADED_MS.first, toMs: BEFORE_FAULT_MS + forMs - MAX_LOADED_MS.last }
-  const checksMs = Math.max(0, ...partsOfKind(plan, 'balancer').map(({ checkMs }) => CHECKS_TO_NOTICE * checkMs))
+  const checksMs = CHECKS_TO_NOTICE * longestCheckMsOf(plan.parts.values())
   const topUps = topUpsOf(plan, forMs)
   const added = joinWithAnd(topUps.map(([item, count]) => formatCount(count, item)))
   const restocking =

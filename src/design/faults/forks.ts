@@ -8,17 +8,21 @@ import { STRATEGY_NAMES } from '../compiling/compile-plan.ts'
 import type { Day } from '../reading/demands.ts'
 import { failuresBefore, handlesFailure, type Step, stepsToFail } from '../reading/steps.ts'
 import { hasStep, type RequestTrace, type StepSpan } from '../running/spans.ts'
-import { AIMED_DAY } from './aimed-scenario.ts'
+import { SOLD_OUT_DAY } from './aimed-scenario.ts'
 import { afterEvent, atStart, type Cue, dayIdOf, type ScenarioAct, setLoss, setStrategy } from './scenario.ts'
 import type { Aim, Strike } from './strike.ts'
 
+/** Only an `error` is a fault, so the others have no `faultIds`. A `sold-out` needs no cues, but a day of its own. */
 export interface Fork extends Strike {
-  /** Set if it needs another day than the rehearsal's. */
-  readonly day?: Day
+  readonly kind: 'error' | 'decline' | 'sold-out'
 }
+
+export const dayOfFork = ({ kind }: Fork, usual: Day): Day => (kind === 'sold-out' ? SOLD_OUT_DAY : usual)
 
 /** Faults that last for a whole run, so that its requests take a fallback. */
 export type Detour = Pick<Strike, 'cues' | 'faultIds'>
+
+export const NO_DETOUR: Detour = { cues: [], faultIds: [] }
 
 /** Makes the step fail throughout the run. */
 export const detourAround = (step: Step): Detour => {
@@ -51,18 +55,17 @@ const untilItFails = (
 const errorAt = (span: StepSpan): Fork => {
   const { at: part } = span.step
   const cues = untilItFails(span, setStrategy(part, STRATEGY_NAMES.fails(span.step)), setStrategy(part, null))
-  return { at: span.sent, cues, faultIds: [dayIdOf('error', part)] }
+  return { kind: 'error', at: span.sent, cues, faultIds: [dayIdOf('error', part)] }
 }
 
 const refusalsAt = ({ sent, step }: StepSpan): readonly Fork[] => {
   const { action, target, steps, undoes } = step
   if (undoes !== null) return []
   if (action === 'take' || (action === 'commit' && steps.some(member => member.action === 'take')))
-    return [{ at: sent, cues: [], faultIds: [], day: { ...AIMED_DAY, stock: 0 } }]
-  const declines = target.kind === 'provider' && target.declinesEvery !== null
-  return declines
-    ? [{ at: sent, cues: [afterEvent(sent.index, setStrategy(target, STRATEGY_NAMES.declines(step)))], faultIds: [] }]
-    : []
+    return [{ kind: 'sold-out', at: sent, cues: [], faultIds: [] }]
+  if (action !== 'call' || target.declinesEvery === null) return []
+  const decline = afterEvent(sent.index, setStrategy(target, STRATEGY_NAMES.declines(step)))
+  return [{ kind: 'decline', at: sent, cues: [decline], faultIds: [] }]
 }
 
 const firstCallsOf = ({ spans }: RequestTrace): readonly StepSpan[] =>

@@ -17,7 +17,7 @@ import { struckRequestsOf } from './aimed-faults.ts'
 import { AIMED_DAY, AMPLE_STOCK_DAY, aimedScenario, firstTraceOf, GAP_MS, rehearse } from './aimed-scenario.ts'
 import type { FaultSwitch } from './day-cues.ts'
 import { detectionMsOf } from './derived-days.ts'
-import { detourTo, refusalForksOf } from './forks.ts'
+import { dayOfFork, detourTo, NO_DETOUR, refusalForksOf } from './forks.ts'
 import { lateValuesOf } from './late-values.ts'
 import {
   faultKindsAt,
@@ -100,7 +100,7 @@ function* pathsOf(plan: DesignPlan, start: readonly Cue[], day: Day) {
   const usual = firstTraceOf(yield* rehearse(plan, start, day))
   const paths = [{ cues: start, day, spans: usual.spans }]
   for (const refusal of refusalForksOf(usual)) {
-    const path = { cues: [...start, ...refusal.cues], day: refusal.day ?? day }
+    const path = { cues: [...start, ...refusal.cues], day: dayOfFork(refusal, day) }
     const { spans } = firstTraceOf(yield* rehearse(plan, path.cues, path.day))
     paths.push({ ...path, spans: spans.filter(({ sent }) => sent.index > refusal.at.index) })
   }
@@ -128,7 +128,7 @@ function* faultsAlong(
   scope: LongFaultScope,
   request: string,
   day: Day,
-  detour = detourTo(),
+  detour = NO_DETOUR,
   checks = NO_READ_CHECKS,
 ): Sliced<readonly AdjustableFault[]> {
   const { plan } = scope
@@ -257,7 +257,7 @@ export function* longFaultsOf(plan: DesignPlan, { days, promises }: Demands): Sl
     const own = promises.filter(promise => struckRequestsOf(plan, [promise]).includes(request))
     // A fallback's queue has limits that the usual path never meets.
     const fallbackJobs = requestOf(plan, request).allSteps.filter(step => step.isFallback && step.action === 'enqueue')
-    for (const detour of [detourTo(), ...fallbackJobs.map(step => detourTo(step))])
+    for (const detour of [NO_DETOUR, ...fallbackJobs.map(step => detourTo(step))])
       faults.push(...(yield* faultsAlong({ plan, days, promises: own }, request, AIMED_DAY, detour)))
   }
   for (const promise of promises.filter(isAboutReads))

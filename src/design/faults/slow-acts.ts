@@ -1,10 +1,10 @@
 // The acts that slow a part down, or make its replicas lag.
 import { msToUs } from '#/engine/kernel/time.ts'
 import { latencyOf } from '../compiling/compile-plan.ts'
-import { burstOf, eventCostMsOf } from '../compiling/machine-setup.ts'
+import { burstOf } from '../compiling/machine-setup.ts'
 import { type Day, isDerived } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, hasPrimaryAndReplicas, type Part } from '../reading/parts.ts'
+import { type App, countsReplication, hasPrimaryAndReplicas, type Part } from '../reading/parts.ts'
 import type { DesignPlan } from '../reading/plan.ts'
 import { linksBetween, reconfigure, type ScenarioAct } from './scenario.ts'
 
@@ -60,10 +60,9 @@ export const slowActs = (plan: DesignPlan, day: Day, part: Part, takesMs: number
   const workMs = takesMs !== null && isDerived(day) ? SLOWDOWN * usualMs : (takesMs ?? usualMs)
   const saved = burstOf(plan, part, workMs / usualMs)
   const burst = saved && { burst: { tokens: saved.burst, quickUs: msToUs(saved.burstMs) } }
-  const work =
-    eventCostMsOf(part) > 0
-      ? part.machines.map(({ id }): ScenarioAct => ({ act: 'slow', node: id, costUs: msToUs(workMs), ...burst }))
-      : configure(hasPrimaryAndReplicas(part) ? 'callMs' : 'processingMs', workMs, saved)
+  const work = countsReplication(part)
+    ? part.machines.map(({ id }): ScenarioAct => ({ act: 'slow', node: id, costUs: msToUs(workMs), ...burst }))
+    : configure(hasPrimaryAndReplicas(part) ? 'callMs' : 'processingMs', workMs, saved)
   return [
     ...work,
     ...delayActs(plan, part, Math.max(0, (takesMs ?? part.capacity.queryMs) - (saved?.burstMs ?? workMs))),

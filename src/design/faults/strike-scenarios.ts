@@ -10,7 +10,7 @@ import { type DesignRun, runScenario } from '../running/run-scenario.ts'
 import { callsFor, chainTo, hasWorked, noteOf, type RequestTrace, type Span, type Stamp } from '../running/spans.ts'
 import { aimedScenario, GAP_MS, rehearse } from './aimed-scenario.ts'
 import { failoversOf, fragileMarkersOf, laterFailoversOf } from './failover-strikes.ts'
-import { type Detour, type Fork, forksAt, lostAnswersOfAllTries } from './forks.ts'
+import { type Detour, dayOfFork, type Fork, forksAt, lostAnswersOfAllTries } from './forks.ts'
 import { after, afterEvent, type Cue, dayIdOf, hold, release, type Scenario, send } from './scenario.ts'
 import { type Aim, canLeave, leaveAt, type Strike } from './strike.ts'
 import { canBeRepeated, repeatsAt, strikesAt } from './strikes.ts'
@@ -92,7 +92,7 @@ function* scenariosBeyond(
   const trace = traceIn(yield* runScenario(aim.plan, forked), target)
   if (!takesAnotherPath(trace)) return []
   const fallbacks = { ...trace, spans: trace.spans.filter(({ step }) => step?.isFallback || step?.undoes) }
-  return [...strikesAt(aim, trace), ...forksAt(aim, fallbacks).filter(({ day }) => day === undefined)]
+  return [...strikesAt(aim, trace), ...forksAt(aim, fallbacks).filter(({ kind }) => kind !== 'sold-out')]
     .filter(strike => strike.at.index >= at.index)
     .map(strike => aimedScenario([...forked.cues, ...strike.cues], [...faultIds, ...strike.faultIds], forked.day))
 }
@@ -118,10 +118,9 @@ export function* strikeScenarios(aim: Aim, target: StruckRequest): Sliced<readon
     for (const leaves of canLeave(trace, at) ? [[], [leaveAt(plan, trace, at)]] : [[]])
       scenarios.push(aimedScenario([...start, ...cues, ...leaves], faultIds, target.day))
   for (const fork of forksAt(aim, trace).filter(isNew)) {
-    const { at, cues, faultIds, day = target.day } = fork
-    const forked = aimedScenario([...start, ...cues], faultIds, day)
-    // A decline or an empty stock is not a fault, so it has no id.
-    const isFault = faultIds.length > 0
+    const { kind, at, cues, faultIds } = fork
+    const forked = aimedScenario([...start, ...cues], faultIds, dayOfFork(fork, target.day))
+    const isFault = kind === 'error'
     scenarios.push(forked)
     if (isFault && canLeave(trace, at)) scenarios.push({ ...forked, cues: [...forked.cues, leaveAt(plan, trace, at)] })
     if (!(isFault && firstError)) scenarios.push(...(yield* scenariosBeyond(aim, target, fork, forked)))

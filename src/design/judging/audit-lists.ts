@@ -16,17 +16,17 @@ import type { DesignRun } from '../running/run-scenario.ts'
 import { isConfirmed, notesOf, type RequestTrace, wasDue } from '../running/spans.ts'
 import type { Breach } from './harm.ts'
 
-/** A confirmed `take`. `left` is how many items its app server saw at the machine `from`, or 0 if it saw none. */
+/** A confirmed `take`. */
 interface Sale {
   readonly trace: RequestTrace
-  readonly from: Json | undefined
-  readonly left: number
+  /** How many items its app server saw, and at which machine. Null if it was confirmed without having seen any. */
+  readonly seen: { readonly left: number; readonly from: Json | undefined } | null
 }
 
 /** If one try got an item and a later one found the stock empty, the first counts. */
 const saleOf = (trace: RequestTrace, { name }: Step): Sale => {
-  const seen = notesOf(trace, NOTE_TEXTS.seesList).findLast(({ data }) => data.name === name && data.left !== 0)
-  return { trace, from: seen?.data.from, left: Number(seen?.data.left ?? 0) }
+  const note = notesOf(trace, NOTE_TEXTS.seesList).findLast(({ data }) => data.name === name && data.left !== 0)
+  return { trace, seen: note ? { left: Number(note.data.left), from: note.data.from } : null }
 }
 
 export const wasDeclined = (trace: RequestTrace): boolean => refusalsOf(trace).some(({ kind }) => kind === 'declined')
@@ -62,7 +62,10 @@ export const lostItems = (run: DesignRun, promise: DataPromise, name: string): r
   })
 }
 
-/** A sale is a breach if its server saw no item, or the same count as an earlier one. The lowest counts come first. */
+/**
+ * A sale is suspect if its server saw no item, or the same count as an earlier sale did. Only as many are reported as
+ * were oversold, beginning with those that saw the fewest items.
+ */
 export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string): readonly Breach[] => {
   const steps = stepsThat(run.plan, 'take', name)
   const step = steps.find(({ request }) => request === promise.request)!
@@ -74,14 +77,13 @@ export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string
   const sales = [...run.traces.values()].filter(wasPromised).map(trace => saleOf(trace, step))
   if (sales.length <= stock) return []
   const isSplit = step.at.replication === 'split'
-  const lastBuyer = sales.findLast(({ left }) => left === 1)?.trace
-  const rivalOf = ({ from, left }: Sale, index: number): RequestTrace | undefined =>
-    sales.slice(0, index).findLast(other => left !== 0 && other.left === left && (!isSplit || other.from === from))
-      ?.trace
+  const lastBuyer = sales.findLast(({ seen }) => seen?.left === 1)?.trace
+  const isSameItem = ({ seen: a }: Sale, { seen: b }: Sale): boolean =>
+    a !== null && a.left === b?.left && (!isSplit || a.from === b.from)
   return sales
-    .map((sale, index) => ({ ...sale, rival: rivalOf(sale, index) }))
-    .filter(({ left, rival }) => left === 0 || rival)
-    .sort((a, b) => a.left - b.left)
+    .map((sale, index) => ({ ...sale, rival: sales.slice(0, index).findLast(other => isSameItem(sale, other))?.trace }))
+    .filter(({ seen, rival }) => seen === null || rival)
+    .sort((a, b) => (a.seen?.left ?? 0) - (b.seen?.left ?? 0))
     .slice(0, sales.length - stock)
     .map(({ trace, rival }) => ({
       kind: 'oversale',

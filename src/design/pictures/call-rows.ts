@@ -22,8 +22,8 @@ interface DrawnCall {
   readonly original: Span
   readonly caller: Actor
   readonly callee: Actor
-  /** 0 unless distance is to blame. */
-  readonly distanceMs: number
+  /** Null unless distance is to blame. */
+  readonly distanceMs: number | null
 }
 
 const mark = (
@@ -35,7 +35,7 @@ const mark = (
 ): CallRow => ({ about: 'call', participant, span, stamp, kind, at, label })
 
 const withDistance = ({ distanceMs }: DrawnCall, label: string): string =>
-  distanceMs > 0 ? `${label} (${formatDuration(distanceMs)})` : label
+  distanceMs !== null ? `${label} (${formatDuration(distanceMs)})` : label
 
 const requestRowOf = (call: DrawnCall): CallRow => {
   const { excerpt, participant, span, original, caller: from, callee: to } = call
@@ -60,7 +60,7 @@ const labelOfTimeout = (span: Span): string => {
 /** The next step implies a plain OK, so one is drawn only if it is late or far, or if a promise rests on it. */
 const isOkNotable = ({ excerpt: { harm, cause }, span, original, distanceMs }: DrawnCall): boolean =>
   original.timedOut !== null ||
-  distanceMs > 0 ||
+  distanceMs !== null ||
   span.step?.action === 'invoke' ||
   (harm?.kind === 'gap' && cause?.part === span.to.part)
 

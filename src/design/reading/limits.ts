@@ -44,9 +44,9 @@ const requestErrors = ({ name, allSteps }: Request): readonly LabError[] => {
 }
 
 const intervalErrors = (part: Part): readonly LabError[] => {
-  const check = (key: string, ms: number): readonly LabError[] =>
+  const check = (key: string, ms: number | null): readonly LabError[] =>
     errorIf(
-      ms > 0 && ms < MIN_INTERVAL_MS,
+      ms !== null && ms < MIN_INTERVAL_MS,
       ['parts', part.name, key],
       `${key} is too short to simulate; give at least ${MIN_INTERVAL_MS}.`,
     )

@@ -22,8 +22,8 @@ export interface Clients extends PartOfKind<'clients'> {
 
 export interface Balancer extends PartOfKind<'balancer'> {
   readonly to: string
-  /** 0 for no health checks. */
-  readonly checkMs: number
+  /** The interval between its health checks, or null if it makes none. */
+  readonly checkMs: number | null
 }
 
 export interface App extends PartOfKind<'app'> {
@@ -126,3 +126,11 @@ export const isReplicated = (part: Part): boolean => part.kind === 'database' &&
 /** Whether reads may be answered by a machine that lacks the latest write. */
 export const servesStaleReads = (part: Part): boolean =>
   part.kind === 'database' && part.reads !== 'latest' && part.machines.length > 1
+
+/** Whether the messages of replication use up some of a database's capacity, beside its queries. */
+export const countsReplication = (part: Part): boolean =>
+  part.kind === 'database' && part.capacity?.counts === 'messages' && isReplicated(part)
+
+/** 0 if none of these parts makes health checks. */
+export const longestCheckMsOf = (parts: Iterable<Part>): number =>
+  Math.max(0, ...ofKind('balancer', parts).flatMap(({ checkMs }) => checkMs ?? []))

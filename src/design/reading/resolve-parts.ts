@@ -51,7 +51,8 @@ const settingsOf = (definition: PartDefinition, scaled: ScaledTimes): Settings =
     case 'clients':
       return { ...DEFAULTS.clients, ...definition }
     case 'balancer':
-      return { checkMs: 0, ...definition }
+      // A file may turn the checks off with `checkMs: 0`.
+      return { ...definition, checkMs: definition.checkMs || null }
     case 'app':
       return { ...DEFAULTS.app, restMs: scaled.restMs ?? 0, ...definition }
     case 'cache':

@@ -8,7 +8,7 @@ import type { SimSpec } from '#/engine/sim/spec.ts'
 import type { World } from '#/engine/sim/world.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { SLOWDOWN } from '../faults/slow-acts.ts'
-import { failsOver, isReplicated } from '../reading/parts.ts'
+import { failsOver, isReplicated, longestCheckMsOf } from '../reading/parts.ts'
 import {
   consumersOf,
   type DesignPlan,
@@ -65,7 +65,7 @@ export const restTimesOf = (plan: DesignPlan): RestTimes => {
   const databases = partsOfKind(plan, 'database').filter(isReplicated)
   const catchUpsMs = databases.map(part => (failsOver(part) ? HEARTBEATS_TO_CATCH_UP * heartbeatMsOf(part) : GOSSIP_MS))
   const settleMs = Math.max(1.1 * POLL_INTERVAL_MS, ...catchUpsMs) + 6 * longestDistanceMsOf(plan)
-  const checkMs = Math.max(0, ...partsOfKind(plan, 'balancer').map(balancer => balancer.checkMs))
+  const checkMs = longestCheckMsOf(plan.parts.values())
   const skipsChecks = checkMs <= MAX_SKIPPED_CHECK_MS
   const failoverMs = Math.max(0, ...databases.map(part => part.failoverMs))
   const jobMs = ROUNDS_TO_STALL * (longestRoundMsOf(plan) + failoverMs)

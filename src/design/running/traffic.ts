@@ -62,16 +62,16 @@ export class Traffic {
   /** When the last request is sent. It moves on while the system has not recovered. */
   endUs: number
   readonly #countedUntilUs: number
-  readonly #gapUs: readonly [number, number]
+  readonly #gap: { readonly fromUs: number; readonly toUs: number } | undefined
   readonly #sources: readonly Source[]
   #next: Source | undefined
 
   constructor(plan: DesignPlan, day: Day, seed: number) {
     const startUs = msToUs(openingMsOf(plan))
-    const { fromMs = 0, toMs = 0 } = derivedFaultOf(day)?.gap ?? {}
+    const gap = derivedFaultOf(day)?.gap
     this.endUs = startUs + msToUs(day.lastsMs)
     this.#countedUntilUs = this.endUs
-    this.#gapUs = [startUs + msToUs(fromMs), startUs + msToUs(toMs)]
+    if (gap) this.#gap = { fromUs: startUs + msToUs(gap.fromMs), toUs: startUs + msToUs(gap.toMs) }
     const rates = Object.entries(isAimed(day) ? {} : ratesOf(plan, day))
     this.#sources = rates.flatMap(([request, perS]) => sourcesOf(plan, day, seed, request, perS))
     this.#findNext()
@@ -85,10 +85,10 @@ export class Traffic {
   take(): ScenarioAct {
     const source = this.#next as Source
     const counted = source.nextUs <= this.#countedUntilUs
-    const [fromUs, toUs] = this.#gapUs
+    const gap = this.#gap
     source.nextUs += source.intervalUs
-    if (source.nextUs > fromUs && source.nextUs < toUs)
-      source.nextUs += source.intervalUs * Math.ceil((toUs - source.nextUs) / source.intervalUs)
+    if (gap && source.nextUs > gap.fromUs && source.nextUs < gap.toUs)
+      source.nextUs += source.intervalUs * Math.ceil((gap.toUs - source.nextUs) / source.intervalUs)
     this.#findNext()
     return counted ? source.send : { ...source.send, counted }
   }
