@@ -3,6 +3,7 @@ import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { MINUTE_MS, SECOND_MS } from '#/engine/kernel/time.ts'
 import { type Bound, type DayResult, keyOfExample, resultOf } from './explaining/day-result.ts'
 import { type AdjustableFault, longFaultsOf } from './faults/long-faults.ts'
+import { longReadFaultsOf } from './faults/long-read-faults.ts'
 import type { LongFault } from './faults/scenario.ts'
 import { judgeRun } from './judging/judge-run.ts'
 import type { Demands } from './reading/demands.ts'
@@ -94,7 +95,7 @@ export function* judgeLongFaults(
   const all: Trial[] = []
   const open: Bound[] = []
   const shortest: Shortest = new Map()
-  for (const fault of yield* longFaultsOf(plan, demands)) {
+  for (const fault of [...(yield* longFaultsOf(plan, demands)), ...(yield* longReadFaultsOf(plan, demands))]) {
     const trials = yield* trialsOf(plan, fault, isTold, shortest)
     all.push(...trials)
     open.push(...openBoundsOf(fault, trials))

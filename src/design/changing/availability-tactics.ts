@@ -23,6 +23,7 @@ import {
   stepsCallingPart,
   stepsOf,
   type Tactic,
+  type Tactics,
 } from './tactic.ts'
 
 /** As slow as on the day `slow:PART`, with a fifth to spare. */
@@ -223,4 +224,4 @@ export const AVAILABILITY_TACTICS = {
       { coalesce: true },
     ),
   }),
-} satisfies { readonly [name: string]: Tactic }
+} satisfies Tactics

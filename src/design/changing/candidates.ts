@@ -2,24 +2,27 @@
 // recommends it.
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import type { Mechanism } from '../explaining/mechanisms.ts'
+import { ATOMICITY_TACTICS as atomicity } from './atomicity-tactics.ts'
 import { AVAILABILITY_TACTICS as serve } from './availability-tactics.ts'
-import { FRESHNESS_TACTICS as fresh, SAFETY_TACTICS as safe } from './data-tactics.ts'
+import { DATABASE_TACTICS as database } from './database-tactics.ts'
+import { FRESHNESS_TACTICS as fresh } from './freshness-tactics.ts'
+import { REPEAT_TACTICS as repeat } from './repeat-tactics.ts'
 import type { Candidate, RemedyInput, Tactic } from './tactic.ts'
 
 const CAPACITY = [serve.moreWorkers, serve.muchMoreWorkers, serve.useCache, serve.useReplicas, serve.bigMachine]
 const PATIENCE = [serve.goWithout, serve.longerTimeouts]
 const CONTAINMENT = [serve.failInTime, serve.failFast, serve.muchMoreWorkers]
-const DURABILITY = [safe.confirmWithReplica, safe.usePrimary, safe.raft]
+const DURABILITY = [database.confirmWithReplica, database.usePrimary, database.raft]
 /** A promise that only ties two writes together needs no further machine. */
-const LOST_WRITE = [safe.loseTogether, ...DURABILITY]
-const DELIVERY = [safe.deliverSlower, safe.deliverMore]
-const ATOMICITY = [safe.commitTogether, safe.outbox]
+const LOST_WRITE = [atomicity.loseTogether, ...DURABILITY]
+const DELIVERY = [repeat.deliverSlower, repeat.deliverMore]
+const ATOMICITY = [atomicity.commitTogether, atomicity.outbox]
 
 /** A stuck job is blamed on its queue, but it is the job's own call that times out. */
 const waitLongerInJob: Tactic = problem =>
   serve.longerTimeouts({ ...problem, part: problem.blamed[0]?.target ?? problem.part })
 
-const outboxOrFailJob: Tactic = problem => (problem.part.kind === 'queue' ? safe.outbox : safe.failJob)(problem)
+const outboxOrFailJob: Tactic = problem => (problem.part.kind === 'queue' ? atomicity.outbox : repeat.failJob)(problem)
 
 const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] } = {
   'message-lost': [serve.addRetries, serve.retryAtClients],
@@ -34,11 +37,11 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
   'breaker-open': [serve.goWithout],
   'failed-health-checks': [serve.relaxChecks, serve.addMachine],
   'no-primary': [serve.failOverSooner],
-  'no-majority': [safe.raft],
+  'no-majority': [database.raft],
   'replica-missing': DURABILITY,
   'slow-replica': [...DURABILITY, serve.longerTimeouts],
   overloaded: CAPACITY,
-  'growing-queue': [safe.longerVisibility, ...CAPACITY],
+  'growing-queue': [repeat.longerVisibility, ...CAPACITY],
   shed: CAPACITY,
   stampede: [serve.shareMisses, serve.bigMachine],
   'slow-reads': [serve.useCache, ...CAPACITY],
@@ -59,31 +62,31 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
   'shared-old-read': [fresh.leases, fresh.readDatabase],
   'stale-refill': [fresh.readLatest, fresh.shortTtl, fresh.readDatabase],
   // A write that waits for one replica can still be missing from another, or from a former primary.
-  'replica-lag': [fresh.readLatest, safe.usePrimary, safe.raft],
-  'stale-copy': [fresh.readLatest, safe.raft],
+  'replica-lag': [fresh.readLatest, database.usePrimary, database.raft],
+  'stale-copy': [fresh.readLatest, database.raft],
   'retries-multiply': [serve.fewerRetries],
-  'retry-without-key': [safe.sendKeys],
-  'call-without-key': [safe.sendKeys],
-  'check-then-record': [safe.sendKeys],
-  'early-redelivery': [safe.longerVisibility, safe.sendKeys],
-  'no-unique-constraint': [safe.unique],
+  'retry-without-key': [repeat.sendKeys],
+  'call-without-key': [repeat.sendKeys],
+  'check-then-record': [repeat.sendKeys],
+  'early-redelivery': [repeat.longerVisibility, repeat.sendKeys],
+  'no-unique-constraint': [repeat.unique],
   'gap-between-steps': ATOMICITY,
   'unknown-outcome': ATOMICITY,
-  'skipped-check': [safe.sendKeys],
-  'dual-write': [safe.outbox],
-  'job-before-commit': [safe.outbox],
-  'partial-undo': [safe.undoEarlier],
+  'skipped-check': [repeat.sendKeys],
+  'dual-write': [atomicity.outbox],
+  'job-before-commit': [atomicity.outbox],
+  'partial-undo': [atomicity.undoEarlier],
   'undone-too-soon': DELIVERY,
-  'refused-halfway': [safe.undoEarlier],
-  'skipped-step': [outboxOrFailJob, safe.failJob],
-  'marked-too-early': [...ATOMICITY, safe.recordLast],
+  'refused-halfway': [atomicity.undoEarlier],
+  'skipped-step': [outboxOrFailJob, repeat.failJob],
+  'marked-too-early': [...ATOMICITY, atomicity.recordLast],
   'write-missing': LOST_WRITE,
   'only-copy': LOST_WRITE,
   'lost-in-failover': LOST_WRITE,
   'split-brain': LOST_WRITE,
-  'lost-update': [safe.applyAtomically, ...DURABILITY],
-  'check-then-act': [safe.applyAtomically, ...DURABILITY],
-  'last-write-wins': [safe.mergeWrites, ...DURABILITY],
+  'lost-update': [database.applyAtomically, ...DURABILITY],
+  'check-then-act': [database.applyAtomically, ...DURABILITY],
+  'last-write-wins': [database.mergeWrites, ...DURABILITY],
   'never-copied': DURABILITY,
   'independent-copies': DURABILITY,
   'quorum-race': DURABILITY,

@@ -2,10 +2,11 @@
 // Every tactic is local. None adds a queue, moves work behind the OK, reorders the steps of the business, removes a
 // safeguard or lowers a demand, because a file does not say enough about the business to show that this is safe.
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
-import type { DataPromise } from '../reading/demands.ts'
+import { type DataPromise, isAboutReads } from '../reading/demands.ts'
 import { ofKind, type Part } from '../reading/parts.ts'
 import { behind, type DesignPlan, requestOf } from '../reading/plan.ts'
-import { flatten, isCall, makesCalls, type Step, savesDuplicates, withAncestors } from '../reading/steps.ts'
+import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
+import { flatten, isCall, isListStep, makesCalls, type Step, savesDuplicates, withAncestors } from '../reading/steps.ts'
 import type { DesignChange, Settings } from './apply-changes.ts'
 
 /** The harm that a tactic is asked to remove. */
@@ -33,6 +34,7 @@ export interface Candidate {
 }
 
 export type Tactic = (problem: RemedyInput) => Candidate | null
+export type Tactics = { readonly [name: string]: Tactic }
 
 /** To a number that a person would write: 7, 40, 300, 2300 or 15,000. */
 export const roundUp = (value: number): number => {
@@ -87,3 +89,20 @@ export const makeRepeatable = (steps: readonly Step[]): readonly DesignChange[] 
   ...sendKeysTo(steps),
   ...onSteps(flatten(steps).filter(savesDuplicates), { unique: null }),
 ]
+
+/** The steps with the name that `nameIn` picks from each promise. */
+export const promisedSteps = (
+  { plan, promises }: RemedyInput,
+  nameIn: (promise: DataPromise) => string | null,
+): readonly Step[] =>
+  promises.flatMap(promise => {
+    const name = nameIn(promise)
+    const lists = requestOf(plan, promise.request).allSteps.filter(step => isListStep(step) && step.name === name)
+    return name === null ? [] : [...effectsNamed(plan, promise.request, name), ...lists]
+  })
+
+export const promisedReadsOf = ({ plan, promises }: RemedyInput) =>
+  promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
+
+export const promisedWritesOf = (problem: RemedyInput) =>
+  promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read))

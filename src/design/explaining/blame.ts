@@ -1,14 +1,15 @@
 // Why a request was not served. The cause is the deepest failure on its critical path that nothing handled. If the time
 // ran out before anything failed, it is whatever took the most time on that path. The evidence is the spans, and what
 // the run recorded of its machines and links.
+//
+// The functions call each other, because a failure can come from a slow call, a slow call from busy workers, and busy
+// workers from another failure.
 
-import { groupBy } from '#/engine/kernel/group-by.ts'
-import { maxBy, sum } from '#/engine/kernel/sum.ts'
+import { maxBy } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import { CHECKS_TO_NOTICE } from '../faults/derived-days.ts'
-import { longestCheckMsOf, type Machine, type Part } from '../reading/parts.ts'
-import { behind, distanceMsOf, findStep } from '../reading/plan.ts'
+import type { Machine, Part } from '../reading/parts.ts'
+import { findStep } from '../reading/plan.ts'
 import { handlesFailure, type Step } from '../reading/steps.ts'
 import { type Period, spansToPart, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -26,6 +27,7 @@ import {
 import type { BackgroundFact, Diagnosis } from './diagnosis.ts'
 import {
   causeAtDatabase,
+  causeOfEmptyPool,
   causeOfLoss,
   causeOfMissingPrimary,
   causeOfOutage,
@@ -33,6 +35,7 @@ import {
   NOTABLE_US,
   SLOW_FACTOR,
 } from './direct-causes.ts'
+import { costliestCause, costsAtDatabase, type TimeCost, travelCosts, usualCost } from './direct-costs.ts'
 import type { Mechanism } from './mechanisms.ts'
 import { computingUsOf, type WorkerTime, wasAnsweredBy, workerTimeOf } from './worker-time.ts'
 
@@ -41,15 +44,6 @@ interface Inquiry {
   /** The servers whose busy workers led here. Apps can wait for each other's workers in a circle. */
   readonly examined?: readonly Machine[]
 }
-
-/** A stretch of the critical path, and what it went into. */
-interface Cost {
-  readonly cause: Diagnosis
-  readonly us: number
-}
-
-/** Time that would be spent on a calm day too counts for less than time that is lost to something unusual. */
-const USUAL_WEIGHT = 0.25
 
 const OUTAGES: readonly Mechanism[] = [
   'machine-down',
@@ -69,41 +63,12 @@ const blameWaitIfOptional = ({ step, from }: Span, cause: Diagnosis): Diagnosis 
   return isHandled && isWaiting ? { ...cause, mechanism: 'slow-optional', part: step.target, step } : cause
 }
 
-const usualCost = (cause: Diagnosis, us: number): Cost => ({ cause, us: USUAL_WEIGHT * us })
-
-const costliestCause = (costs: readonly Cost[]): Diagnosis | undefined => {
-  const groups = [...groupBy(costs, ({ cause }) => `${cause.mechanism} ${cause.part.name}`).values()]
-  return maxBy(groups, group => sum(group.map(({ us }) => us)))?.[0].cause
-}
-
-/** For a message that travelled for `tookUs`, of which `countedUs` lie on the critical path. */
-const travelCosts = (
-  { plan }: DesignRun,
-  span: Span,
-  sender: Machine,
-  tookUs: number,
-  countedUs: number,
-): readonly Cost[] => {
-  const distanceUs = msToUs(distanceMsOf(plan, span.from, span.to))
-  const extraUs = countedUs - distanceUs
-  const isBusy =
-    sender.part.kind === 'database' &&
-    sender.part.capacity !== null &&
-    tookUs - distanceUs < (2 * SLOW_FACTOR * 1e6) / sender.part.capacity.perS
-  const isDelayed = tookUs - distanceUs > NOTABLE_US && !isBusy
-  const costs: Cost[] = []
-  if (distanceUs > 0)
-    costs.push({ cause: { mechanism: 'too-far', part: span.to.part, span }, us: Math.min(distanceUs, countedUs) })
-  if (isDelayed && extraUs > 0) costs.push({ cause: { mechanism: 'slowed', part: sender.part, span }, us: extraUs })
-  return costs
-}
-
 const isSlowed = (span: Span): boolean =>
   'takesMs' in span.to.part && computingUsOf(span) > SLOW_FACTOR * msToUs(span.to.part.takesMs) + NOTABLE_US
 
 /** Walks back from the end, always into the call that ended last. A pause counts for the failure before it. */
-const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number): readonly Cost[] => {
-  const costs: Cost[] = []
+const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number): readonly TimeCost[] => {
+  const costs: TimeCost[] = []
   for (let toUs = untilUs; ;) {
     const earlier = calls.filter(({ sent }) => sent.atUs < toUs)
     const call = maxBy(earlier.reverse(), each => Math.min(toUs, endUsOf(each)))
@@ -118,7 +83,7 @@ const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number)
   }
 }
 
-const costsAtApp = (inquiry: Inquiry, span: Span, { fromUs, toUs }: Period): readonly Cost[] => {
+const costsAtApp = (inquiry: Inquiry, span: Span, { fromUs, toUs }: Period): readonly TimeCost[] => {
   const startUs = Math.min(span.started?.atUs ?? toUs, toUs)
   const computingUs = Math.min(computingUsOf(span), toUs - startUs)
   const { part } = span.to
@@ -131,25 +96,11 @@ const costsAtApp = (inquiry: Inquiry, span: Span, { fromUs, toUs }: Period): rea
   ]
 }
 
-const costsAtDatabase = (run: DesignRun, span: Span, period: Period): readonly Cost[] => {
-  const { part } = span.to
-  const us = period.toUs - period.fromUs
-  const cause = part.kind === 'database' ? causeAtDatabase(run, span, part, period) : null
-  if (cause !== null) return [{ cause, us }]
-  const hasDistantPeer = part.machines.some(peer => distanceMsOf(run.plan, span.to, peer) > 0)
-  const hasTravelled = hasDistantPeer && us > NOTABLE_US && !(part.kind === 'database' && part.capacity)
-  return [
-    hasTravelled
-      ? { cause: { mechanism: 'too-far', part, span }, us }
-      : usualCost({ mechanism: 'no-answer', part, span }, us),
-  ]
-}
-
 /** A cache that joins a miss to a query under way waits for that query, which is another request's. */
 const awaitedCallsOf = (span: Span): readonly Span[] =>
   span.source && noteOf(span, NOTE_TEXTS.coalesced) ? [span.source] : span.children
 
-const costsInside = (inquiry: Inquiry, span: Span, period: Period): readonly Cost[] => {
+const costsInside = (inquiry: Inquiry, span: Span, period: Period): readonly TimeCost[] => {
   const { run } = inquiry
   const { part } = span.to
   const us = period.toUs - period.fromUs
@@ -164,7 +115,7 @@ const costsInside = (inquiry: Inquiry, span: Span, period: Period): readonly Cos
 }
 
 /** Where the time of a call went, up to `untilUs`. */
-const costsOf = (inquiry: Inquiry, span: Span, untilUs: number): readonly Cost[] => {
+const costsOf = (inquiry: Inquiry, span: Span, untilUs: number): readonly TimeCost[] => {
   const { run } = inquiry
   const { sent, arrived, answer, returned, loss, from, to } = span
   if (loss !== null && (loss.leg === 'request' || (loss.atUs <= untilUs && loss.reason !== 'receiver-down'))) {
@@ -212,16 +163,6 @@ const causeOfGivingUp = (inquiry: Inquiry, span: Span): Diagnosis | undefined =>
   if (failure === undefined || step === undefined) return undefined
   const decisive = decisiveTryOf(span.children.filter(child => child.step === step))
   return decisive ? blame(inquiry, decisive, endUsOf(decisive)) : causeOfOpenBreaker(inquiry, span, step, failure.atUs)
-}
-
-/** A balancer that passes nothing on has no healthy server left. */
-const causeOfEmptyPool = (run: DesignRun, span: Span): Diagnosis => {
-  const { part } = span.to
-  const app = behind(run.plan, part)
-  const checksUs = CHECKS_TO_NOTICE * msToUs(longestCheckMsOf([part]))
-  const period = { fromUs: span.sent.atUs - checksUs, toUs: span.sent.atUs }
-  const out = app.machines.find(machine => wasOut(run, machine, period))
-  return out ? causeOfOutage(run, out, period, span) : { mechanism: 'failed-health-checks', part: app, span }
 }
 
 /** Undefined unless the callee had failed the call by `toUs`. */

@@ -4,16 +4,18 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { memoizeWeakly } from '#/engine/kernel/memoize-last.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
+import { CHECKS_TO_NOTICE } from '../faults/derived-days.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
 import {
   countsReplication,
   type Database,
   failsOver,
+  longestCheckMsOf,
   type Machine,
   type Part,
   replicationOf,
 } from '../reading/parts.ts'
-import { distanceMsOf } from '../reading/plan.ts'
+import { behind, distanceMsOf } from '../reading/plan.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -205,3 +207,13 @@ const causeInQueue = (run: DesignRun, span: Span, part: Database, { fromUs, toUs
 /** For the period that a call spent at a machine of a database that was up. Null if nothing was wrong there. */
 export const causeAtDatabase = (run: DesignRun, span: Span, part: Database, period: Period): Diagnosis | null =>
   causeAmongPeers(run, span, part, period) ?? causeInQueue(run, span, part, period)
+
+/** A balancer that passes nothing on has no healthy server left. */
+export const causeOfEmptyPool = (run: DesignRun, span: Span): Diagnosis => {
+  const { part } = span.to
+  const app = behind(run.plan, part)
+  const checksUs = CHECKS_TO_NOTICE * msToUs(longestCheckMsOf([part]))
+  const period = { fromUs: span.sent.atUs - checksUs, toUs: span.sent.atUs }
+  const out = app.machines.find(machine => wasOut(run, machine, period))
+  return out ? causeOfOutage(run, out, period, span) : { mechanism: 'failed-health-checks', part: app, span }
+}

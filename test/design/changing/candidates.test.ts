@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { applyChanges } from '#/design/changing/apply-changes.ts'
 import { candidatesFor } from '#/design/changing/candidates.ts'
-import { findStackedRetries, pricesOfChange, requirementsOfChange } from '#/design/changing/compare-plans.ts'
+import { pricesOfChange } from '#/design/changing/change-prices.ts'
+import { requirementsOfChange } from '#/design/changing/change-requirements.ts'
+import { findStackedRetries } from '#/design/changing/compare-plans.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import { smallDesign } from '../properties/small-design.ts'
 

@@ -1,13 +1,9 @@
 // Writes a candidate into the file, and runs the patched design to see whether it removes a finding without damage.
 import { revise } from '#/design/changing/apply-changes.ts'
 import { candidatesFor } from '#/design/changing/candidates.ts'
-import {
-  dropsRetries,
-  findDefeatedFallback,
-  findStackedRetries,
-  pricesOfChange,
-  requirementsOfChange,
-} from '#/design/changing/compare-plans.ts'
+import { pricesOfChange } from '#/design/changing/change-prices.ts'
+import { requirementsOfChange } from '#/design/changing/change-requirements.ts'
+import { dropsRetries, findDefeatedFallback, findStackedRetries } from '#/design/changing/compare-plans.ts'
 import type { Candidate } from '#/design/changing/tactic.ts'
 import { type Example, isUndecided, resultOf } from '#/design/explaining/day-result.ts'
 import { struckRequestsOf } from '#/design/faults/aimed-faults.ts'
