@@ -67,7 +67,7 @@ const withAimedRun = (soFar: DayResult, next: DayResult): DayResult => {
 }
 
 function* withLongFaults(plan: DesignPlan, demands: Demands, soFar: DayResult): Sliced<DayResult> {
-  // A breach that took two short faults is told again if one long fault causes it, because that story is plainer.
+  // If one long fault causes a breach that took two short ones, its story replaces theirs, because it is plainer.
   const plain = soFar.examples.filter(({ scenario }) => (scenario.faultIds?.length ?? 0) < 2).map(keyOfExample)
   const { results, bounds } = yield* judgeLongFaults(plan, demands, key => plain.includes(key))
   const retold = results.flatMap(({ examples }) => examples)

@@ -49,16 +49,16 @@ export const challengeOf = (brief: Brief, index: number = brief.rounds.length - 
   }
 }
 
-/** The sentences of the promises. Several promises can share one. */
-export const sayingsOf = (promises: Demands['promises']): readonly string[] => [
+/** Without repeats, because several promises can share one sentence. */
+export const promiseTextsOf = (promises: Demands['promises']): readonly string[] => [
   ...new Set(promises.map(({ says }) => says)),
 ]
 
 /** The promises that held in the round before, and no longer do. */
-export const liftedSayingsOf = ({ brief, index, promises }: Challenge): readonly string[] =>
-  index === 0 ? [] : sayingsOf(challengeOf(brief, index - 1).promises.filter(each => !promises.includes(each)))
+export const liftedPromiseTextsOf = ({ brief, index, promises }: Challenge): readonly string[] =>
+  index === 0 ? [] : promiseTextsOf(challengeOf(brief, index - 1).promises.filter(each => !promises.includes(each)))
 
-/** Equal choices share one design, so that the board can make it before the key is pressed. */
+/** Designs are cached by their choices, so that the board can prepare the next one before its key is pressed. */
 const openDesignsOf = memoizeWeakly((brief: Brief) => {
   const cached = createKeyedCache<OpenDesign>()
   return memoizeWeakly((choices: Choices): OpenDesign => {
@@ -154,6 +154,6 @@ export const settledChoices = (challenge: Challenge): Choices =>
 export const differingDecisions = ({ decisions }: Challenge, a: Choices, b: Choices): readonly Decision[] =>
   decisions.filter(decision => chosenValue(decision, a) !== chosenValue(decision, b))
 
-/** What a learner has to change. In an open brief, the settings of a part go with it. */
+/** The decisions that a learner has to change. It leaves out the settings of a part that `to` no longer has. */
 export const decisionsToChange = (challenge: Challenge, from: Choices, to: Choices): readonly Decision[] =>
   differingDecisions(challenge, from, to).filter(each => !each.row || appliesTo(designOf(challenge.brief, to), each))

@@ -35,17 +35,17 @@ const wantedNameIn = (promise: DataPromise): string | null => {
   return 'withinStock' in promise ? promise.withinStock : null
 }
 
-/** The steps that oblige a request to do another. */
+/** The steps that the promises name under `every`. */
 const triggersOf = (problem: RemedyInput) =>
   promisedSteps(problem, promise => ('every' in promise ? promise.every : null))
 
-/** The steps whose effect a promise wants to last. */
+/** The steps whose effect has to be there in the end. */
 const wantedOf = (problem: RemedyInput): readonly Step[] => [
   ...promisedSteps(problem, wantedNameIn),
   ...promisedWritesOf(problem),
 ]
 
-/** Whether the file has one right after the other, so that no step of the business lies between them. */
+/** Whether the file has one step directly after the other. */
 const areNeighbours = (first: Step, second: Step): boolean =>
   comesBefore(first, second) && isSamePath(pathAfter(first.path), second.path)
 
@@ -55,7 +55,7 @@ const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly DesignChan
   { step: path, commitWith: first.path },
 ]
 
-/** The save of the record at which a repeat has stopped. */
+/** The save of the marker, which is the record that made a `stopIfDone` end a repeat. */
 const markerOf = (problem: RemedyInput): SaveStep | undefined =>
   withAction(stepsOf(problem), 'save').find(({ name }) =>
     problem.blamed.some(step => stopsIfDone(step) && step.name === name),

@@ -9,7 +9,7 @@ import { offeredLoadsOf } from '../reading/offered-load.ts'
 import { type App, longestCheckMsOf, ofKind } from '../reading/parts.ts'
 import { layersAbove, partsOfKind, requestOf } from '../reading/plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
-import { flatten, type Step, withAction, withAncestors } from '../reading/steps.ts'
+import { flatten, handlesFailure, type Step, withAction, withAncestors } from '../reading/steps.ts'
 import type { Settings } from './apply-changes.ts'
 import {
   clientsOf,
@@ -26,8 +26,8 @@ import {
   type Tactics,
 } from './tactic.ts'
 
-/** As slow as on the day `slow:PART`, with a fifth to spare. */
-const SLOW_FACTOR = 1.2 * SLOWDOWN
+/** The slowdown on the day `slow:PART`, with a margin of 20 %. */
+const SLOW_DAY_FACTOR = 1.2 * SLOWDOWN
 /** The shortest `ttl` that Patroni allows. */
 const MIN_FAILOVER_MS = 20_000
 /** The shortest interval between the health checks of an AWS load balancer (ALB). */
@@ -42,7 +42,7 @@ const workersTimes =
     const waiting = stepsCallingPart(problem)
       .flatMap(withAncestors)
       .map(({ runner }) => runner)
-    const apps = ofKind('app', [part, ...(part.kind === 'app' && factor < SLOW_FACTOR ? [] : waiting)])
+    const apps = ofKind('app', [part, ...(part.kind === 'app' && factor < SLOW_DAY_FACTOR ? [] : waiting)])
     const neededBy = (app: App): number => roundUp(factor * app.workers * (offeredLoadsOf(plan).get(app)?.busy ?? 0))
     const tight = [...new Set(apps)].filter(app => neededBy(app) > app.workers)
     return {
@@ -52,9 +52,9 @@ const workersTimes =
   }
 
 /**
- * A shorter timeout, but at least `factor` times the call's usual time, and enough for the steps within it. A long
- * timeout may allow for slow cases that the file does not describe, so a tenth of it stays, unless that is more than
- * half of what a caller waits.
+ * A shorter timeout that still allows `factor` times the call's usual time, and the steps within the call. The old one
+ * may have allowed for slow cases that the file does not describe, so at least a tenth of it is kept, up to half of the
+ * shortest timeout of its callers.
  */
 const shorterTimeout = ({ plan }: RemedyInput, step: Step, factor: number): Settings => {
   const { target, steps } = step
@@ -86,13 +86,11 @@ export const AVAILABILITY_TACTICS = {
     const calls = stepsCallingPart(problem)
     const served = requests.map(name => requestOf(plan, name)).filter(({ entry }) => entry === part)
     const repeats = [...calls, ...served.flatMap(({ allSteps }) => allSteps.filter(leavesSomething))]
+    const clients = served.map(request => request.clients)
     const changes = [
       ...twoMachines(problem),
       ...onSteps(calls, ({ retries }) => ({ retries: Math.max(1, retries) })),
-      ...onParts(
-        served.map(({ clients }) => clients),
-        ({ retries }) => ({ retries: Math.max(1, retries), keys: true }),
-      ),
+      ...onParts(clients, ({ retries }) => ({ retries: Math.max(1, retries), keys: true })),
       ...makeRepeatable(repeats),
     ]
     return {
@@ -140,15 +138,10 @@ export const AVAILABILITY_TACTICS = {
     const repeating = stepsCallingPart(problem)
       .flatMap(withAncestors)
       .filter(step => step.retries > 0 && step.at !== step.runner)
+    const retrying = clientsOf(problem).filter(({ retries }) => retries > 0)
     return {
       says: `Stop retrying on the way to ${problem.part.called}`,
-      changes: [
-        ...onSteps(repeating, { retries: 0 }),
-        ...onParts(
-          clientsOf(problem).filter(({ retries }) => retries > 0),
-          { retries: 0 },
-        ),
-      ],
+      changes: [...onSteps(repeating, { retries: 0 }), ...onParts(retrying, { retries: 0 })],
     }
   },
   goWithout: problem => {
@@ -171,13 +164,13 @@ export const AVAILABILITY_TACTICS = {
   failInTime: problem => ({
     says: `Give up on ${problem.part.called} sooner, behind a breaker`,
     changes: onSteps(
-      stepsCallingPart(problem).filter(({ optional, otherwise }) => !optional && otherwise.length === 0),
-      step => ({ ...shorterTimeout(problem, step, SLOW_FACTOR), breaker: true }),
+      stepsCallingPart(problem).filter(step => !handlesFailure(step)),
+      step => ({ ...shorterTimeout(problem, step, SLOW_DAY_FACTOR), breaker: true }),
     ),
   }),
   longerTimeouts: problem => {
     const calls = stepsCallingPart(problem)
-    const extraMs = SLOW_FACTOR * Math.max(0, ...calls.map(step => usualMsOf(problem.plan, step)))
+    const extraMs = SLOW_DAY_FACTOR * Math.max(0, ...calls.map(step => usualMsOf(problem.plan, step)))
     const around = calls.flatMap(withAncestors).filter(step => calls.includes(step) || step.action === 'invoke')
     const longer = ({ timeoutMs }: Pick<Step, 'timeoutMs'>): Settings => ({ timeoutMs: roundUp(timeoutMs + extraMs) })
     const waiting = clientsOf(problem).filter(
@@ -189,7 +182,7 @@ export const AVAILABILITY_TACTICS = {
     }
   },
   moreWorkers: workersTimes(4),
-  muchMoreWorkers: workersTimes(SLOW_FACTOR),
+  muchMoreWorkers: workersTimes(SLOW_DAY_FACTOR),
   bigMachine: problem => ({
     says: `Give ${problem.part.called} four times the capacity`,
     changes: databasesOf(problem).flatMap(({ name, capacity }) =>

@@ -74,12 +74,6 @@ export const pricesOfChange = (before: DesignPlan, after: DesignPlan): readonly 
     ]
   })
   const reads = withAction(callsIn(after), 'read').flatMap(read => pricesOfRead(before, after, read))
-  const prices = [
-    ...pricesOfMachines(before, after),
-    ...timeouts,
-    ...pricesOfWaiting(before, after),
-    ...reads,
-    ...writes,
-  ]
+  const prices = [pricesOfMachines(before, after), timeouts, pricesOfWaiting(before, after), reads, writes].flat()
   return [...new Set(prices)].filter(price => price !== false)
 }

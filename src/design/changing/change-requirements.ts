@@ -6,6 +6,7 @@ import {
   flatten,
   isCall,
   isListStep,
+  type ReadStep,
   type Step,
   savesDuplicates,
   sendsKey,
@@ -33,11 +34,10 @@ const requirementsOfPart = (part: Part, was: Part | undefined): readonly (string
   ]
 }
 
-const needsFencing = (before: DesignPlan, step: Step): boolean => {
+/** A read that moves to the primary is fresh only if a former primary can no longer answer it. */
+const needsFencing = (before: DesignPlan, step: ReadStep): boolean => {
   const was = before.steps.get(step.id)
-  return (
-    step.action === 'read' && !!was && readsReplica(was) && !readsReplica(step) && hasPrimaryAndReplicas(step.target)
-  )
+  return was !== undefined && readsReplica(was) && !readsReplica(step) && hasPrimaryAndReplicas(step.target)
 }
 
 /** `repeats` are the steps that can run more often with the change. */
@@ -57,7 +57,8 @@ export const requirementsOfChange = (
   const features = [
     undone.length > 0 && `a way to take back ${namesOf(undone)}`,
     ...after.parts.values().flatMap(part => requirementsOfPart(part, before.parts.get(part.name))),
-    steps.some(step => needsFencing(before, step)) && 'a failover that keeps reads away from the former primary',
+    withAction(steps, 'read').some(read => needsFencing(before, read)) &&
+      'a failover that keeps reads away from the former primary',
   ].filter(feature => feature !== false)
   const repeated = steps.filter(step => !step.undoes && reliesOnId(step))
   const saves = withAction(repeated, 'save').filter(({ unique }) => unique)

@@ -14,17 +14,12 @@ import {
 
 const shortTtl = ({ part, promises }: RemedyInput): Candidate => {
   const ttlMs = Math.floor(Math.min(...promises.map(freshMsOf)) / 2)
-  return {
-    says: 'Let entries expire well within the promise',
-    changes: onParts(
-      ofKind('cache', [part]).filter(cache => ttlMs > 0 && cache.ttlMs > ttlMs),
-      { ttlMs },
-    ),
-  }
+  const caches = ofKind('cache', [part]).filter(cache => ttlMs > 0 && cache.ttlMs > ttlMs)
+  return { says: 'Let entries expire well within the promise', changes: onParts(caches, { ttlMs }) }
 }
 
 export const FRESHNESS_TACTICS = {
-  // A deletion can be lost, which only the TTL repairs. A fill can be late, which only a deletion and a lease stop.
+  // Leases stop a late fill from bringing the old value back, and the TTL limits the harm of a lost deletion.
   invalidate: problem => {
     const { part } = problem
     const expiry = shortTtl(problem).changes

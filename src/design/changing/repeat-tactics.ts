@@ -1,9 +1,9 @@
 // Remedies for work that is done twice, and for jobs that are delivered too soon or too seldom.
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import { sum } from '#/engine/kernel/sum.ts'
-import { ofKind, type Part } from '../reading/parts.ts'
+import type { Part } from '../reading/parts.ts'
 import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
-import { comesBefore, jobsAround, type Step, savesDuplicates, withAncestors } from '../reading/steps.ts'
+import { comesBefore, jobsAround, type Step, savesDuplicates, withAction, withAncestors } from '../reading/steps.ts'
 import {
   type Candidate,
   clientsOf,
@@ -23,16 +23,14 @@ import {
 const PATIENT_REDELIVERY_MS = 30_000
 
 const limitedQueuesOf = (problem: RemedyInput) =>
-  ofKind(
-    'queue',
-    stepsOf(problem).map(({ at }) => at),
-  ).filter(queue => queue.maxDeliveries !== null && (problem.part.kind !== 'queue' || queue === problem.part))
+  withAction(stepsOf(problem), 'enqueue')
+    .map(({ at }) => at)
+    .filter(queue => queue.maxDeliveries !== null && (problem.part.kind !== 'queue' || queue === problem.part))
 
 /** Raises the timeout of the queue that is to blame, and of any whose jobs outlast it even on a calm day. */
 const longerVisibility = (problem: RemedyInput): Candidate => ({
   says: 'Let the queue wait until a job must have ended',
-  changes: [...groupBy(stepsOf(problem), ({ at }) => at)].flatMap(([queue, enqueues]) => {
-    if (queue.kind !== 'queue') return []
+  changes: [...groupBy(withAction(stepsOf(problem), 'enqueue'), ({ at }) => at)].flatMap(([queue, enqueues]) => {
     const jobs = enqueues.flatMap(({ steps }) => [...groupBy(steps, ({ runner }) => runner)])
     const usualMs = Math.max(
       ...jobs.map(([app, steps]) => app.takesMs + sum(steps.map(step => usualMsOf(problem.plan, step)))),
@@ -43,7 +41,7 @@ const longerVisibility = (problem: RemedyInput): Candidate => ({
   }),
 })
 
-/** Making a repeat harmless would otherwise hide a queue that hands out its jobs too soon. */
+/** Also raises a visibility timeout that is too short, because harmless repeats would hide that flaw. */
 const withLongerVisibility = (problem: RemedyInput, candidate: Candidate): Candidate => {
   const { changes } = longerVisibility(problem)
   return changes.length === 0
@@ -57,15 +55,10 @@ export const REPEAT_TACTICS = {
       ...promisedSteps(problem, promise => ('once' in promise ? promise.once : null)),
       ...problem.blamed,
     ]
+    const retrying = clientsOf(problem).filter(({ retries }) => retries > 0)
     return withLongerVisibility(problem, {
       says: `Send an idempotency key all the way to ${namesOf(repeated.slice(0, 1))}`,
-      changes: [
-        ...onParts(
-          clientsOf(problem).filter(({ retries }) => retries > 0),
-          { keys: true },
-        ),
-        ...sendKeysTo(repeated),
-      ],
+      changes: [...onParts(retrying, { keys: true }), ...sendKeysTo(repeated)],
     })
   },
   unique: problem =>
@@ -96,7 +89,7 @@ export const REPEAT_TACTICS = {
       ]),
     }
   },
-  // A customer who got the error instead might pay again, so a step that a request waits for stays optional.
+  // Only steps in jobs are made required. If the request itself failed, its customer might try again and pay twice.
   failJob: problem => {
     const skipped = problem.blamed.flatMap(withAncestors).filter(({ optional, isAwaited }) => optional && !isAwaited)
     const repeats = stepsOf(problem).filter(step =>

@@ -36,7 +36,7 @@ export interface Candidate {
 export type Tactic = (problem: RemedyInput) => Candidate | null
 export type Tactics = { readonly [name: string]: Tactic }
 
-/** To a number that a person would write: 7, 40, 300, 2300 or 15,000. */
+/** Rounds up to a number that a person would write: 7, 40, 300, 2300 or 15,000. */
 export const roundUp = (value: number): number => {
   const unit = [10_000, 1000, 100, 10].find(power => value >= (power < 1000 ? power : 10 * power)) ?? 1
   return Math.ceil(value / unit) * unit
@@ -63,7 +63,7 @@ export const stepsOf = ({ plan, requests }: RemedyInput): readonly Step[] =>
 
 export const clientsOf = ({ plan, requests }: RemedyInput) => requests.map(name => requestOf(plan, name).clients)
 
-/** The steps that call the part, without those that a commit carries. */
+/** The steps that call the blamed part. A transaction is represented by its commit. */
 export const stepsCallingPart = (
   problem: RemedyInput,
   steps: readonly Step[] = [...stepsOf(problem), ...problem.blamed],
@@ -72,6 +72,7 @@ export const stepsCallingPart = (
     step => makesCalls(step) && step.at !== step.runner && (step.at === problem.part || step.target === problem.part),
   )
 
+/** The blamed database, or the one behind the blamed cache. Empty for any other part. */
 export const databasesOf = ({ plan, part }: RemedyInput) => ofKind('database', [behind(plan, part)])
 
 /** Sends an idempotency key with every call that leads to these steps, unless it only reads a shared value. */

@@ -1,6 +1,6 @@
 // Flattens the tree of a plan into the named lists of steps that the protocol `app` runs.
 import type { AppStep } from '#/engine/protocols/services/app-options.ts'
-import { type Day, stockOn } from '../reading/demands.ts'
+import { type DaySetup, stockOn } from '../reading/demands.ts'
 import { failsOver, hasNoPrimary, isReplicated, type Machine, type Part, replicationOf } from '../reading/parts.ts'
 import { type DesignPlan, distanceMsOf } from '../reading/plan.ts'
 import type { ReadStep, Step } from '../reading/steps.ts'
@@ -22,7 +22,7 @@ export const countNearest = (plan: DesignPlan, from: Machine, { machines }: Part
 export const spreadsReads = (part: Part): boolean =>
   part.kind === 'database' && part.reads === 'any' && isReplicated(part)
 
-/** It takes a primary and places, because otherwise a read goes to the nearest machine anyway. */
+/** Only a database with a primary and with places needs this. At any other, reads go to the nearest machine anyway. */
 export const readsNearestReplica = (part: Part): boolean =>
   part.kind === 'database' && part.reads === 'nearest' && failsOver(part) && part.machines[0].place !== undefined
 
@@ -31,7 +31,6 @@ const innerListOf = ({ id }: Step): string => `${id}>`
 const fallbackListOf = ({ id }: Step): string => `${id}?`
 const undoListOf = ({ id }: Step): string => `${id}!`
 
-/** The name of the list that the step is in. */
 const listOf = (step: Step): string => {
   const { parent } = step
   if (parent === null) return step.request
@@ -52,12 +51,7 @@ const routingOf = (plan: DesignPlan, machine: Machine, { action, at }: Step): Pa
   ...(replicationOf(at) === 'majority' && { awaitsLeader: true }),
 })
 
-/** The steps that one app server runs. */
-export const appStepsOf = (
-  plan: DesignPlan,
-  machine: Machine,
-  day: Pick<Day, 'stock' | 'origin'>,
-): readonly AppStep[] =>
+export const appStepsOf = (plan: DesignPlan, machine: Machine, day: DaySetup): readonly AppStep[] =>
   [...plan.steps.values()]
     .filter(({ runner }) => runner === machine.part)
     .map(step => {

@@ -1,5 +1,6 @@
 import { freezeJson, type Json } from '#/engine/kernel/json.ts'
 import type { AnyProtocol } from '#/engine/kernel/protocol.ts'
+import { msToUs } from '#/engine/kernel/time.ts'
 import { CONNECTION_REFUSED, DECLINED, ERROR_REASON, NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { nodeDefaults } from '#/engine/lab/definition/defaults.ts'
 import { defaultLinkSpec } from '#/engine/lab/language/link-properties.ts'
@@ -7,26 +8,24 @@ import { protocolsByName } from '#/engine/protocols/registry.ts'
 import type { Call } from '#/engine/protocols/shared/call.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '#/engine/sim/spec.ts'
 import type { ByzantineContext, ByzantineStrategy } from '#/engine/sim/strategy.ts'
-import { derivedFaultOf, isAimed } from '../reading/demands.ts'
+import { type DaySetup, derivedFaultOf, isAimed } from '../reading/demands.ts'
 import { idsOf, isReplicated, type Machine } from '../reading/parts.ts'
 import { type DesignPlan, distanceMsOf, findStep, longestDistanceMsOf, partsOfKind } from '../reading/plan.ts'
 import { type Step, stepsToFail, withAction } from '../reading/steps.ts'
-import { type DaySetup, FIRST_ELECTION_SHARE, setupOf } from './machine-setup.ts'
+import { FIRST_ELECTION_SHARE, setupOf } from './machine-setup.ts'
 import { type TracedMessage, tracedProtocol } from './traced-protocol.ts'
 
 export const LOCAL_LATENCY_MS = { uniform: { min: 1, max: 2 } } as const
 
-/** The first request waits until every database has elected its leader. */
+/** When the first request is sent. By then every database has elected its leader. */
 export const openingMsOf = (plan: DesignPlan): number => {
   const elections = partsOfKind(plan, 'database').filter(({ replication }) => replication === 'majority')
   const roundsMs = 4 * longestDistanceMsOf(plan)
-  return Math.max(
-    1000,
-    ...elections.map(
-      ({ failoverMs }) => Math.ceil((FIRST_ELECTION_SHARE.max * failoverMs + roundsMs + 100) / 1000) * 1000,
-    ),
-  )
+  const electedMs = elections.map(({ failoverMs }) => FIRST_ELECTION_SHARE.max * failoverMs + roundsMs + 100)
+  return 1000 * Math.max(1, ...electedMs.map(ms => Math.ceil(ms / 1000)))
 }
+
+export const openingUsOf = (plan: DesignPlan): number => msToUs(openingMsOf(plan))
 
 export const latencyOf = (plan: DesignPlan, from: Machine, to: Machine, extraMs = 0): LinkSpec['latencyMs'] => {
   const distanceMs = distanceMsOf(plan, from, to)
@@ -39,7 +38,7 @@ const failureOf = (message: Json, reason: string): Json | undefined => {
   return t === 'call' ? { t: 'answer', op, attempt, result: { outcome: 'fail', reason } } : undefined
 }
 
-/** What the host of a crashed process answers. A queue is told only if it limits its deliveries. */
+/** A crashed process's host refuses calls. It refuses a job only if the queue counts deliveries, and needs to know. */
 const refusalOf = (plan: DesignPlan, message: Json): Json | undefined => {
   const content = message as unknown as TracedMessage
   if (content.t !== 'deliver') return failureOf(message, CONNECTION_REFUSED)
@@ -74,7 +73,7 @@ const failingStrategy = (
 /** The names of the strategies with which a fault makes a machine fail calls. */
 export const STRATEGY_NAMES = {
   failsAll: 'errors',
-  /** It fails the calls of `stepsToFail`. */
+  /** Fails only the calls of `stepsToFail`. */
   fails: ({ id }: Step) => `fails ${id}`,
   declines: ({ id }: Step) => `declines ${id}`,
 } as const
@@ -125,7 +124,7 @@ export const distantLinksOf = (plan: DesignPlan): { readonly [link: string]: { r
   )
 }
 
-/** Clients give up by their own timers. */
+/** The simulator must never end a request, because clients have their own timeouts. */
 const NO_DEADLINE_US = 1e15
 
 const compile = (plan: DesignPlan, day: DaySetup): Omit<SimSpec, 'seed'> => ({

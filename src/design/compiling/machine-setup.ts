@@ -5,7 +5,7 @@ import type { NodeId } from '#/engine/kernel/ids.ts'
 import type { Json } from '#/engine/kernel/json.ts'
 import { sum } from '#/engine/kernel/sum.ts'
 import { relayOptions } from '#/engine/protocols/queues/relay.ts'
-import { type Day, isAimed } from '../reading/demands.ts'
+import { type DaySetup, isAimed } from '../reading/demands.ts'
 import type { App, Cache, Clients, Database, Machine, Part } from '../reading/parts.ts'
 import { countsReplication, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
 import {
@@ -24,13 +24,10 @@ export interface MachineSetup {
   readonly config: { readonly [option: string]: Json }
 }
 
-/** What a day changes in the machines' options. */
-export type DaySetup = Pick<Day, 'stock' | 'origin'>
-
-/** In an aimed run, retries have no jitter, and come so soon that a step can fail while its customer still waits. */
+/** An aimed run retries quickly and without jitter, so that a step uses up its tries before its customer gives up. */
 const EARLY_RETRIES = { maxBackoffMs: 20 }
 
-/** Each machine numbers its calls in a range of its own. No run has this many events. */
+/** Each machine numbers its calls within its own range of this size, which is larger than any run needs. */
 const CALLS_PER_MACHINE = 0x100000
 /** A busy replica does not count as missing as long as at most this many events wait ahead of a query. */
 const QUEUED_EVENTS = 10

@@ -56,7 +56,7 @@ const OUTAGES: readonly Mechanism[] = [
 ]
 const SLOWNESS: readonly Mechanism[] = ['slow-provider', 'slowed', 'no-answer', 'too-far']
 
-/** If a request can do without a call, the fault is that it waits for that call, and not what delays the call. */
+/** If a request can do without a call, the cause is that it waits for that call, and not whatever delays the call. */
 const blameWaitIfOptional = ({ step, from }: Span, cause: Diagnosis): Diagnosis => {
   const isHandled = step?.runner === from.part && handlesFailure(step)
   const isWaiting = [...OUTAGES, 'slow-provider', 'slowed', 'message-lost'].includes(cause.mechanism)
@@ -66,7 +66,7 @@ const blameWaitIfOptional = ({ step, from }: Span, cause: Diagnosis): Diagnosis 
 const isSlowed = (span: Span): boolean =>
   'takesMs' in span.to.part && computingUsOf(span) > SLOW_FACTOR * msToUs(span.to.part.takesMs) + NOTABLE_US
 
-/** Walks back from the end, always into the call that ended last. A pause counts for the failure before it. */
+/** Follows the critical path backwards from `untilUs`. The pause before a retry is charged to the try that failed. */
 const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number): readonly TimeCost[] => {
   const costs: TimeCost[] = []
   for (let toUs = untilUs; ;) {
@@ -204,7 +204,7 @@ const NOTABLE_WAIT = 0.25
 const needs = ({ request }: RequestTrace, part: Part): boolean =>
   request.allSteps.some(step => step.isAwaited && (step.at === part || step.target === part))
 
-/** The failure of another request's call. An outage needs no background, because the story has it among its faults. */
+/** For the failed call of another request. An outage is left out, because the story tells of all outages anyway. */
 const backgroundOf = ({ mechanism, span }: Diagnosis): readonly BackgroundFact[] => {
   if (mechanism === 'errors' && span?.finished) return [{ ...stampOf(span.finished), kind: 'error', call: span }]
   if (mechanism === 'message-lost' && span?.loss) return [{ ...stampOf(span.loss), kind: 'lost-message', call: span }]

@@ -22,7 +22,7 @@ import type { Diagnosis } from './diagnosis.ts'
 const MAX_STEPS_TOLD = 3
 /** A step that took this share of a failed request's time is told, although it went well. */
 const NOTABLE_SHARE = 0.1
-/** Of the tries and deliveries that had an effect, this many are enough to show that it repeats. */
+/** This many tries or deliveries with an effect are enough to show that the effect repeats. */
 const MAX_EFFECTS_TOLD = 2
 
 /** A request, with all that decides which of its calls are told. */
@@ -85,7 +85,7 @@ const tellsEveryStep = (focus: Focus): boolean => {
   return isMain && isShort && !isAboutEffects(breach) && !isAboutUnfinishedJob(focus)
 }
 
-/** Whether a call is an undo, or has one in a request that undid something. */
+/** Whether a call is an undo, or could be undone in a request in which some undo ran. */
 const isPartOfUndoing = ({ trace }: Focus, { step }: Span): boolean =>
   Boolean(step?.undoes || (step?.undo && trace.spans.some(other => other.step?.undoes)))
 

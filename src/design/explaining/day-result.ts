@@ -48,9 +48,8 @@ export interface Bound {
 }
 
 /** The figures of one run: the one that failed, or else the first, so that designs are compared with the same seed. */
-export interface DayResult extends Aftermath {
+export interface DayResult extends Aftermath, Pick<DesignRunVerdict, 'passes' | 'excused' | 'tested' | 'exempted'> {
   readonly title: string
-  readonly passes: boolean
   readonly runs: number
   readonly scenario: Scenario
   /** Empty for the aimed faults, which are judged only by the promises. */
@@ -60,10 +59,6 @@ export interface DayResult extends Aftermath {
   /** Jobs that have to wait for the end of a peak, which fails no day. */
   readonly queued: readonly Backlog[]
   readonly broken: readonly (HarmCause & { readonly says: string })[]
-  /** The promises that were broken on a day on which their owner accepts that. */
-  readonly excused: readonly DataPromise[]
-  readonly tested: readonly DataPromise[]
-  readonly exempted: DesignRunVerdict['exempted']
   /** At most one for each promise. Only the aimed faults have any. */
   readonly bounds: readonly Bound[]
   /** One for each promise and cause, and one for each kind of request that fell short. The most telling comes first. */
@@ -80,8 +75,8 @@ export const keyOfExample = ({ promise, mechanism, part }: Pick<Example, 'promis
 type HarmsWithOneCause = readonly [DiagnosedHarm, ...DiagnosedHarm[]]
 
 /**
- * The largest group first. But a partition fails the side without the primary however writes are confirmed, so failures
- * on the primary's own side say more about the design.
+ * The largest group comes first, with one exception. A partition fails the side without the primary in any design, so
+ * failures on the primary's own side come before those, because they say more about this design.
  */
 const groupByCause = (run: DesignRun, harms: readonly Harm[]): readonly HarmsWithOneCause[] => {
   const diagnosed = harms.map(harm => ({ harm, cause: diagnose(run, harm) }))
@@ -98,7 +93,7 @@ const countedCauseOf = (group: HarmsWithOneCause): HarmCause => {
 
 const promiseOf = (harm: Harm): DataPromise | null => ('promise' in harm ? harm.promise : null)
 
-/** Of a list's or a stock's breaches the first is the plainest. Otherwise one from the middle is the most typical. */
+/** The harm to tell of. For `keeps`, `withinStock` and `seesOwn` the first is plainest, and otherwise a middle one. */
 const typicalOf = (group: HarmsWithOneCause): DiagnosedHarm => {
   const promise = promiseOf(group[0].harm)
   const takesFirst = promise !== null && ('keeps' in promise || 'withinStock' in promise || 'seesOwn' in promise)
@@ -145,7 +140,7 @@ const examplesOf = (
   return [...examples.values()]
 }
 
-/** It leaves out each example for whose key `isTold` holds, which saves telling a known story again. */
+/** `isTold` says which examples the caller has already, by `keyOfExample`. They are left out to save time. */
 export const resultOf = (
   run: DesignRun,
   verdict: DesignRunVerdict,
@@ -155,16 +150,14 @@ export const resultOf = (
   const { passes, backlogs, aftermath, excused, tested, exempted } = verdict
   const tallies = verdict.tallies.map(({ share, failures }) => ({ share, causes: groupByCause(run, failures) }))
   const breaches = verdict.broken.map(({ promise, breaches }) => ({ promise, causes: groupByCause(run, breaches) }))
-  // A refusal is a symptom, so any other failure makes the better example.
+  // Load shedding is only a symptom, so any other failure makes a better example.
   const isShed = ({ causes }: (typeof tallies)[number]): number => Number(causes[0]?.[0].cause.mechanism === 'shed')
   const missed = tallies.filter(({ share }) => !share.passes).sort((a, b) => isShed(a) - isShed(b))
+  const others = [...backlogs.map(({ harm }) => harm), ...verdict.unrecovered]
   const harms = [
     ...breaches.flatMap(({ causes }) => causes.map(typicalOf)),
     ...missed.flatMap(({ causes }) => causes.slice(0, 1).map(typicalOf)),
-    ...[...backlogs.map(({ harm }) => harm), ...verdict.unrecovered].map(harm => ({
-      harm,
-      cause: diagnose(run, harm),
-    })),
+    ...others.map(harm => ({ harm, cause: diagnose(run, harm) })),
   ]
   return {
     ...aftermath,

@@ -5,6 +5,7 @@ import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import type { Bound, Example } from './day-result.ts'
 import { mechanismTextsOf } from './mechanisms.ts'
+import { lowerFirst } from './names.ts'
 
 /** `90 s`, `9 min 30 s`, `2 h 5 min`. It rounds down, so that it promises no more than was run. */
 export const formatBound = ({ holdsMs }: Bound): string => {
@@ -21,7 +22,7 @@ export const formatBound = ({ holdsMs }: Bound): string => {
 export const describeBeyond = (design: Design, { fault, cause }: Bound): string => {
   if (cause === null)
     return `If ${fault.about} for longer, a limit in the file may run out and break it, which takes too long to simulate.`
-  const name = mechanismTextsOf(design, cause).name.replace(/^./, first => first.toLowerCase())
+  const name = lowerFirst(mechanismTextsOf(design, cause).name)
   return `If ${fault.about} for longer, ${name} (${partOf(planOf(design), cause.part).called}) breaks it.`
 }
 

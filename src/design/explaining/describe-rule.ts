@@ -4,12 +4,13 @@ import { formatDuration } from '#/engine/kernel/time.ts'
 import { CONFIRMED, type DataPromise, isAboutReads } from '../reading/demands.ts'
 import { type DesignPlan, requestOf } from '../reading/plan.ts'
 import { effectGroupsNamed, namesIn } from '../reading/promised-steps.ts'
+import { withAction } from '../reading/steps.ts'
 
 /** What is really checked for a promise, whatever its sentence says. */
 export const describeRule = (plan: DesignPlan, promise: DataPromise): string => {
   const { request } = promise
   const effect = (name: string, join = joinWithOr): string => {
-    const takes = requestOf(plan, request).allSteps.filter(step => step.action === 'take' && step.name === name)
+    const takes = withAction(requestOf(plan, request).allSteps, 'take').filter(step => step.name === name)
     const [first = [], ...others] = effectGroupsNamed(plan, request, name)
     const places = [[...takes, ...first], ...others].map(
       steps => `at ${joinWithOr([...new Set(steps.map(({ target }) => target.called))])}`,

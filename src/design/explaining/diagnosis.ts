@@ -6,8 +6,8 @@ import type { Step } from '../reading/steps.ts'
 import type { Span, Stamp } from '../running/spans.ts'
 import type { Mechanism } from './mechanisms.ts'
 
-/** What most of the queries in a database's queue are, if they have something in common. */
-export type Crowd =
+/** The kind of query that fills a database's queue, if one kind does. */
+export type DominantQuery =
   { readonly kind: 'misses'; readonly cache: Part } | { readonly kind: 'retries'; readonly count: number }
 
 /** What other requests did to bring about a harm. The calls of the harmed request do not show it. */
@@ -19,7 +19,7 @@ export type BackgroundFact = Stamp &
         readonly length: number
         /** For how long the machine had worked without a break. */
         readonly busyUs: number
-        readonly crowd: Crowd | null
+        readonly dominant: DominantQuery | null
       }
     | { readonly kind: 'slow-reads'; readonly server: Machine; readonly database: Part; readonly perReadUs: number }
     | { readonly kind: 'error' | 'lost-message'; readonly call: Span }
@@ -35,7 +35,7 @@ export type SpecialCase =
 
 export interface Diagnosis {
   readonly mechanism: Mechanism
-  /** The part that failed, or that holds too much, too little or something old. */
+  /** The part that failed, or whose data is duplicated, missing or out of date. */
   readonly part: Part
   /** The call at which it went wrong. */
   readonly span?: Span | undefined

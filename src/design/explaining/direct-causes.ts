@@ -21,7 +21,7 @@ import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut
 import type { DesignRun } from '../running/run-scenario.ts'
 import { chainTo, notesOf, type Span } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
-import type { BackgroundFact, Crowd, Diagnosis } from './diagnosis.ts'
+import type { BackgroundFact, Diagnosis, DominantQuery } from './diagnosis.ts'
 
 /** Something that takes this many times as long as the file says has been slowed down. */
 export const SLOW_FACTOR = 1.5
@@ -33,7 +33,7 @@ export const causeOfLoss = (span: Span): Diagnosis => {
   if (loss?.reason === 'queue-full') return { mechanism: 'overloaded', part: to.part, span }
   if (loss?.reason !== 'cut')
     return { mechanism: 'message-lost', part: from.part.kind === 'clients' ? from.part : to.part, span }
-  // Where only app servers have places, a place is a group of them, such as those with a new release.
+  // If only app servers have places, a place stands for a group of them, such as those that run a new release.
   const isPlaced = ({ place }: Machine): boolean => place !== undefined
   const isOwnFault = from.part.kind === 'app' && isPlaced(from) && ![to, chainTo(span)[0]?.from ?? to].some(isPlaced)
   return { mechanism: isOwnFault ? 'broken-server' : 'partitioned', part: to.part, span }
@@ -69,7 +69,7 @@ export const causeOfDeadLetter = (run: DesignRun, { step, deliveries, deadLetter
   return crash?.mechanism === 'poison-job' ? crash : { mechanism: 'dead-letter', part: step.at }
 }
 
-/** A heartbeat is enough to show a cut, and one is sent in any stretch this long. */
+/** Replicas send a heartbeat at least this often, so a cut between them loses a message within this time. */
 const HEARTBEAT_WINDOW_US = 1_200_000
 
 const wasCutFromPeers = ({ cutPeerMessages }: DesignRun, machine: Machine, { fromUs, toUs }: Period): boolean =>
@@ -130,12 +130,12 @@ export const isRetryStorm = (run: DesignRun, part: Part, calls: readonly Span[])
 
 /** A shorter queue is no sign of overload, because requests arrive in clumps. */
 const LONG_QUEUE_US = 400_000
-/** The number of workers can keep a queue short, so a machine that has had no break this long is overloaded too. */
+/** Callers with few workers keep a queue short, so a machine that is busy for this long counts as overloaded too. */
 const LONG_BUSY_US = 1_500_000
 
 /** The queue that a query met at a machine of a database. */
 interface QueryQueue {
-  /** With the one in progress and the call itself. */
+  /** The waiting queries, including the one in progress and the call itself. */
   readonly queries: readonly Span[]
   /** For how long the machine had worked without a break. */
   readonly busyUs: number
@@ -161,30 +161,34 @@ const queryQueueAt = (run: DesignRun, span: Span, fromUs: number): QueryQueue =>
   }
 }
 
-const CROWD_MECHANISMS = { misses: 'stampede', retries: 'retry-storm' } as const
+const QUEUE_MECHANISMS = { misses: 'stampede', retries: 'retry-storm' } as const
 
-const crowdOf = (run: DesignRun, part: Database, queries: readonly Span[]): Crowd | null => {
+const dominantQueryOf = (run: DesignRun, part: Database, queries: readonly Span[]): DominantQuery | null => {
   const misses = queries.filter(({ from }) => from.part.kind === 'cache' && !from.part.coalesce)
   if (misses[0] && 2 * misses.length > queries.length) return { kind: 'misses', cache: misses[0].from.part }
   return isRetryStorm(run, part, queries) ? { kind: 'retries', count: queries.filter(isRetry).length } : null
 }
 
-const longQueueOf = ({ to, sent }: Span, { queries, busyUs }: QueryQueue, crowd: Crowd | null): BackgroundFact => ({
+const longQueueOf = (
+  { to, sent }: Span,
+  { queries, busyUs }: QueryQueue,
+  dominant: DominantQuery | null,
+): BackgroundFact => ({
   ...sent,
   kind: 'long-queue',
   machine: to,
   length: queries.length,
   busyUs,
-  crowd,
+  dominant,
 })
 
 /** A stampede goes on growing while a query waits, so this takes the queue at the last arrival during that wait. */
-const peakOfStampede = (run: DesignRun, span: Span, queue: QueryQueue, crowd: Crowd): BackgroundFact => {
+const peakOfStampede = (run: DesignRun, span: Span, queue: QueryQueue, dominant: DominantQuery): BackgroundFact => {
   const last = run.spansTo.get(span.to)?.findLast(({ arrived }) => arrived && arrived.atUs < (span.finished?.atUs ?? 0))
   const later = last?.arrived && last !== span ? queryQueueAt(run, last, last.arrived.atUs) : queue
   return last && later.queries.length > queue.queries.length
-    ? longQueueOf(last, later, crowd)
-    : longQueueOf(span, queue, crowd)
+    ? longQueueOf(last, later, dominant)
+    : longQueueOf(span, queue, dominant)
 }
 
 /** Null unless the database has a capacity, and was slow or had too much to do. */
@@ -198,9 +202,10 @@ const causeInQueue = (run: DesignRun, span: Span, part: Database, { fromUs, toUs
   const waitUs = (span.finished?.atUs ?? toUs) - fromUs - usualUs
   const isStrained = busyUs > LONG_BUSY_US || (demandOn(run, part) ?? 0) > 1
   if (waitUs < LONG_QUEUE_US && !(waitUs > usualUs && isStrained)) return null
-  const crowd = crowdOf(run, part, queries)
-  const fact = crowd?.kind === 'misses' ? peakOfStampede(run, span, queue, crowd) : longQueueOf(span, queue, crowd)
-  const mechanism = crowd === null ? 'overloaded' : CROWD_MECHANISMS[crowd.kind]
+  const dominant = dominantQueryOf(run, part, queries)
+  const fact =
+    dominant?.kind === 'misses' ? peakOfStampede(run, span, queue, dominant) : longQueueOf(span, queue, dominant)
+  const mechanism = dominant === null ? 'overloaded' : QUEUE_MECHANISMS[dominant.kind]
   return { mechanism, part, span, background: queries.length > 1 ? [fact] : [] }
 }
 

@@ -10,7 +10,7 @@ import type { Span } from '../running/spans.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { causeAtDatabase, NOTABLE_US, SLOW_FACTOR } from './direct-causes.ts'
 
-/** A stretch of the critical path, and what it went into. */
+/** Time on the critical path, and what it was spent on. */
 export interface TimeCost {
   readonly cause: Diagnosis
   readonly us: number

@@ -64,17 +64,13 @@ const othersInvolvedIn = (run: DesignRun, { harm, cause }: DiagnosedHarm): reado
   }
 }
 
-const promisedNamesOf = (
-  { plan }: DesignRun,
-  { kind, promise }: Breach,
-  cause: Diagnosis | null,
-): readonly string[] => [
-  ...namesIn(plan, promise),
+const promisedNamesOf = ({ plan }: DesignRun, breach: Breach, cause: Diagnosis | null): readonly string[] => [
+  ...namesIn(plan, breach.promise),
   // What was repeated may be a step within the promised call.
-  ...(kind === 'repeat' && cause?.step ? [cause.step.name] : []),
+  ...(breach.kind === 'repeat' && cause?.step ? [cause.step.name] : []),
 ]
 
-/** When the story has made its point; Infinity if it follows the request's work to the end. */
+/** When the story ends; Infinity if it follows the request's work to the end. */
 const cutOffUsOf = (trace: RequestTrace, breach: Breach | null, cause: Diagnosis | null): number => {
   if (breach?.kind === 'stale-read') {
     const { read, step } = breach
@@ -132,12 +128,10 @@ export const firstUsOf = ({ participants }: Excerpt): number =>
 export const letterOf = ({ ids }: Excerpt, id: string | undefined): string =>
   String.fromCharCode(65 + ((id === undefined ? 0 : Math.max(0, ids.indexOf(id))) % 26))
 
+type Version = 'missing' | 'new' | 'old' | 'other'
+
 /** How the value of a step compares with that of the stale read, if the story is about a stale read of that name. */
-export const versionOf = (
-  { harm }: Excerpt,
-  step: Step,
-  value: Json | undefined,
-): 'missing' | 'new' | 'old' | 'other' => {
+export const versionOf = ({ harm }: Excerpt, step: Step, value: Json | undefined): Version => {
   if (readsRecord(step)) return value === null ? 'missing' : 'other'
   if (harm?.kind !== 'stale-read' || harm.step.name !== step.name) return 'other'
   if (value === harm.missed.op.input) return 'new'

@@ -11,7 +11,7 @@ import type { LoadSource, PeakLoad } from '../judging/peak-loads.ts'
 import { type Remark, type Share, withinMsOf } from '../judging/shares.ts'
 import { type DataPromise, type Day, type Demands, servedOn } from '../reading/demands.ts'
 import type { Clients, Database, Part } from '../reading/parts.ts'
-import { type DesignPlan, partOf, requestOf } from '../reading/plan.ts'
+import { type DesignPlan, hasJobs, partOf, requestOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { callsOf } from '../reading/step-times.ts'
@@ -48,11 +48,9 @@ export interface DayExplanation {
   readonly failure: ExampleExplanation | null
 }
 
-/** Less than a second is worth a remark only where there is a time limit. */
+/** A time below a second is mentioned only if the day's time limit is below a second too. */
 const describeSlowest = (plan: DesignPlan, { slowestMs, request }: Share, day: Day): string => {
-  const until = requestOf(plan, request).allSteps.some(step => step.action === 'enqueue')
-    ? ' with its queued steps'
-    : ''
+  const until = hasJobs(requestOf(plan, request)) ? ' with its queued steps' : ''
   if (slowestMs >= 1000) return `; the slowest took ${(slowestMs / 1000).toFixed(1)} s${until}`
   return (withinMsOf(day, request) ?? Infinity) < 1000 ? `; the slowest took ${Math.round(slowestMs)} ms` : ''
 }
@@ -87,7 +85,7 @@ export const describeCauses = (design: Design, causes: readonly HarmCause[]): re
 
 const LOAD_MECHANISMS: readonly Mechanism[] = ['overloaded', 'slow-reads', 'stampede', 'retry-storm']
 
-/** On a failed day, a load that overloaded nothing would be taken for the cause. */
+/** On a failed day, harmless loads are left out, because a reader would take them for the cause. */
 const relevantLoadsOf = (plan: DesignPlan, { passes, peakLoads, shares }: DayResult): readonly PeakLoad[] => {
   const overloads = shares
     .flatMap(share => (share.passes ? [] : share.causes))
@@ -112,7 +110,7 @@ const describeSource = (plan: DesignPlan, database: Part, { from, request, count
   return `${formatCount(count, onlyReads ? 'read' : 'write')} ${purpose}`
 }
 
-/** Under overload it gives the offered load, because workers that wait for a database hardly exceed its capacity. */
+/** Under overload it gives the offered load. The measured one stays near the capacity, because callers wait. */
 const describePeakLoad = (plan: DesignPlan, { machine, messages, capacity, offered, sources }: PeakLoad): string => {
   const database = plan.machines.get(machine)?.part as Database
   const count = (amount: number): string =>

@@ -25,16 +25,16 @@ type MachineFault =
   /** In a split brain, the former primary is still at work. */
   | { readonly kind: 'takeover'; readonly machine: Machine; readonly isSplitBrain: boolean }
 
-export type LinkFault = {
-  readonly links: readonly Link[]
-} /** In one direction only, and for less time than a replica needs to suspect its primary. */ & (
+export type LinkFault = { readonly links: readonly Link[] } & LinkFaultKind
+
+type LinkFaultKind =
+  /** In one direction only, and for less time than a replica needs to suspect its primary. */
   | { readonly kind: 'replicas-cut-off'; readonly primary: Machine; readonly replicas: readonly Machine[] }
   /** From the other machines of its database. */
   | { readonly kind: 'machine-cut-off'; readonly machine: Machine }
   | { readonly kind: 'parts-cut' | 'parts-healed'; readonly from: Part; readonly to: Part }
   | { readonly kind: 'partition'; readonly place: string; readonly others: readonly string[] }
   | { readonly kind: 'partition-healed' }
-)
 
 type SpeedFault =
   | { readonly kind: 'slowdown' | 'lag'; readonly part: Part; readonly takesMs: number }

@@ -1,7 +1,7 @@
 import { formatSentence } from '#/engine/lab/story/sentence.ts'
 import { isQuery, leavesSomething } from '../reading/effects.ts'
 import { type Part, primaryWordOf } from '../reading/parts.ts'
-import { type DesignPlan, partOf } from '../reading/plan.ts'
+import { type DesignPlan, partOf, type Request } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { BREACH_MECHANISMS } from './mechanisms/breaches.ts'
@@ -10,11 +10,11 @@ import { STALENESS_MECHANISMS } from './mechanisms/staleness.ts'
 
 /** `{part}` is the part that the judge has named, and `{primary}` its word for a primary. */
 interface MechanismTexts {
-  /** Follows the number of requests. */
+  /** Completes a line that begins with a number of requests: `12 lost on the network`. */
   readonly cause: string
   readonly name: string
   readonly explanation: string
-  /** The first tip, which names no decision. */
+  /** The first tip that a learner gets. It does not give away which decision to change. */
   readonly question: string
   readonly lesson: string
 }
@@ -43,15 +43,9 @@ const suppliesPartOfAnswer = ({ requests }: DesignPlan, part: Part): boolean => 
   const users = [...requests.values()].filter(
     ({ entry, allSteps }) => entry === part || allSteps.some(({ target }) => target === part),
   )
-  return (
-    users.length > 0 &&
-    users.every(
-      ({ steps, allSteps }) =>
-        !allSteps.some(leavesSomething) &&
-        steps.length > 1 &&
-        steps.some(step => step.target === part && isQuery(step)),
-    )
-  )
+  const queriesAmongOthers = ({ steps, allSteps }: Request): boolean =>
+    !allSteps.some(leavesSomething) && steps.length > 1 && steps.some(step => step.target === part && isQuery(step))
+  return users.length > 0 && users.every(queriesAmongOthers)
 }
 
 /** The usual texts about an outage suggest a spare machine, which does not suit every part. */

@@ -2,12 +2,12 @@
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { OUTBOX_KEY } from '#/engine/protocols/queues/relay.ts'
 import { hasPrimaryAndReplicas } from '../reading/parts.ts'
-import { findStep, undosOf } from '../reading/plan.ts'
+import { undosOf } from '../reading/plan.ts'
 import type { JobStart, Step } from '../reading/steps.ts'
 import { carrierOf, comesBefore, failuresBefore, flatten, jobsAround, withAncestors } from '../reading/steps.ts'
 import { staysUndone, wasUndone } from '../running/holdings.ts'
 import { jobsOf } from '../running/jobs.ts'
-import { isPoisonJob, wasOutAt } from '../running/observations.ts'
+import { isPoisonJob, notedSteps, wasOutAt } from '../running/observations.ts'
 import { copiesOf } from '../running/records.ts'
 import { type RefusedCall, refusalsOf } from '../running/refusals.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -17,7 +17,6 @@ import {
   chainTo,
   hasWorked,
   isConfirmed,
-  notesOf,
   outcomeOf,
   type RequestTrace,
   type Span,
@@ -77,9 +76,6 @@ export const causeOfLostWrite = (
   const wasOnlyCopy = copies.every(({ machine }) => machine === first.machine)
   return wasOnlyCopy && wasReplacedBy(toUs) ? { mechanism: 'only-copy', part } : null
 }
-
-const notedSteps = ({ plan }: DesignRun, trace: RequestTrace, text: string): readonly Step[] =>
-  notesOf(trace, text).flatMap(({ data }) => findStep(plan, data.step) ?? [])
 
 const isDone = (trace: RequestTrace, step: Step): boolean => callsFor(trace, step).some(hasWorked)
 

@@ -7,3 +7,5 @@ export const placeNameOf = (place: string): string =>
 
 /** A machine whose id is the name of its part is called what that part is called, such as `the bank`. */
 export const machineNameOf = ({ id, part }: Machine): string => (id === part.name ? part.called : id)
+
+export const lowerFirst = (text: string): string => text.replace(/^./, first => first.toLowerCase())

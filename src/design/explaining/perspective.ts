@@ -18,7 +18,7 @@ export interface StoryMoment extends Stamp {
 }
 
 /** Gives no moment if the event never happened, or if there is nothing to say about it. */
-export const at = (stamp: Stamp | null | undefined, text: string | null): readonly StoryMoment[] =>
+export const momentAt = (stamp: Stamp | null | undefined, text: string | null): readonly StoryMoment[] =>
   stamp && text !== null ? [{ ...stampOf(stamp), text }] : []
 
 export const nameOf = ({ customer }: Perspective, machine: Machine): string =>

@@ -17,16 +17,11 @@ import { causeOfLostWrite, isGuardOf, wasSkipped } from './missing-effects.ts'
  * does not count, because no timeout is long enough for that.
  */
 const wasRedeliveredEarly = (run: DesignRun, span: Span): boolean =>
-  chainTo(span).some(
-    ({ kind, to, arrived, timedOut, answer }) =>
-      kind === 'delivery' &&
-      arrived &&
-      timedOut &&
-      answer &&
-      arrived.index < timedOut.index &&
-      timedOut.index < answer.sent.index &&
-      !wasOut(run, to, { fromUs: arrived.atUs, toUs: timedOut.atUs }),
-  )
+  chainTo(span).some(({ kind, to, arrived, timedOut, answer }) => {
+    if (kind !== 'delivery' || !arrived || !timedOut || !answer) return false
+    const timedOutAtWork = arrived.index < timedOut.index && timedOut.index < answer.sent.index
+    return timedOutAtWork && !wasOut(run, to, { fromUs: arrived.atUs, toUs: timedOut.atUs })
+  })
 
 /** The `stopIfDone` that should have stopped the repeat. A guard does not see the repeats of a later call or job. */
 const guardOf = ({ request }: RequestTrace, step: Step, first: Span, repeat: Span): Step | undefined => {
@@ -46,7 +41,7 @@ const causeAtGuard = (run: DesignRun, trace: RequestTrace, guard: Step, repeat: 
   if (saves.some(save => wasUndone(run, trace, save))) return atStep('undone-too-soon', guard)
   const checks = callsFor(trace, guard).filter(({ sent }) => sent.index <= repeat.sent.index)
   // Other deliveries may be under way too, each with a check of its own.
-  const check = checks.findLast(({ parent }) => chainTo(repeat).includes(parent as Span)) ?? checks.at(-1)
+  const check = checks.findLast(({ parent }) => parent && chainTo(repeat).includes(parent)) ?? checks.at(-1)
   const savedBefore = saves
     .flatMap(save => (save.target === guard.target ? callsFor(trace, save) : []))
     .filter(call => answerOf(call) === 'ok' && check && call.finished && call.finished.index < check.sent.index)
@@ -85,7 +80,7 @@ export const causeOfRepeat = (run: DesignRun, trace: RequestTrace, steps: readon
   if (other && countsOnce) return atStep(areAlternatives([step, other]) ? 'fallback-repeats' : 'repeated-step', step)
   const guard = repeat && guardOf(trace, step, first, repeat)
   const atGuard = guard && causeAtGuard(run, trace, guard, repeat)
-  // Every guard can be outrun, so that is the cause only if nothing more specific is.
+  // A repeat can slip between any check and its record, so that is the cause only if nothing more specific is.
   if (atGuard && atGuard.mechanism !== 'check-then-record') return atGuard
   if (savesDuplicates(step)) return atStep('no-unique-constraint', step)
   const delivery = chainTo(first).findLast(({ kind }) => kind === 'delivery')

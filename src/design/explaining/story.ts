@@ -5,10 +5,10 @@ import { formatMilliseconds, formatSeconds } from '#/engine/kernel/time.ts'
 import { capitalise } from '#/engine/lab/story/sentence.ts'
 import type { DesignPlan } from '../reading/plan.ts'
 import { isAboutEffects } from './calls-to-tell.ts'
-import type { BackgroundFact, Crowd } from './diagnosis.ts'
+import type { BackgroundFact, DominantQuery } from './diagnosis.ts'
 import { type Excerpt, firstUsOf } from './excerpt.ts'
 import { faultEventsOf } from './fault-events.ts'
-import { at, type StoryMoment } from './perspective.ts'
+import { momentAt, type StoryMoment } from './perspective.ts'
 import { tellCalls } from './tell-calls.ts'
 import { tellEnding } from './tell-ending.ts'
 import { tellFault } from './tell-faults.ts'
@@ -24,16 +24,16 @@ export interface RequestStory {
   readonly ending: string
 }
 
-const tellCrowd = (crowd: Crowd): string =>
-  crowd.kind === 'misses' ? `mostly misses from ${crowd.cache.called}` : `of which ${crowd.count} are retries`
+const tellDominant = (dominant: DominantQuery): string =>
+  dominant.kind === 'misses' ? `mostly misses from ${dominant.cache.called}` : `of which ${dominant.count} are retries`
 
 const tellBackground = (fact: BackgroundFact): string => {
   switch (fact.kind) {
     case 'long-queue': {
-      const { machine, busyUs, length, crowd } = fact
+      const { machine, busyUs, length, dominant } = fact
       const strain = busyUs < 1_000_000 ? '' : `has had no break for ${(busyUs / 1_000_000).toFixed(1)} s, and `
       const text = `${machine.id} ${strain}has a queue of ${formatCount(length, 'query', 'queries')}`
-      return crowd ? `${text}, ${tellCrowd(crowd)}` : text
+      return dominant ? `${text}, ${tellDominant(dominant)}` : text
     }
     case 'slow-reads':
       return `lately, each read from ${fact.database.called} has kept a worker of ${fact.server.id} waiting for ${Math.round(fact.perReadUs / 1000)} ms`
@@ -65,9 +65,9 @@ export const storyOf = (excerpt: Excerpt): RequestStory => {
     .filter(({ atUs }) => isAboutEffects(breach) || atUs <= lastUs)
   const faults = faultEventsOf(excerpt, Math.max(lastUs, ...calls.map(({ atUs }) => atUs)))
   const moments = [
-    ...(cause?.background ?? []).flatMap(fact => at(fact, tellBackground(fact))),
+    ...(cause?.background ?? []).flatMap(fact => momentAt(fact, tellBackground(fact))),
     ...calls,
-    ...faults.flatMap(event => at(event, tellFault(event))),
+    ...faults.flatMap(event => momentAt(event, tellFault(event))),
   ].sort((a, b) => a.atUs - b.atUs || a.index - b.index)
   const [{ customer, trace }] = participants
   return {

@@ -25,9 +25,9 @@ import {
 import { NOTABLE_US } from './direct-causes.ts'
 import { type Excerpt, letterOf } from './excerpt.ts'
 import {
-  at,
   jobNameOf,
   MESSAGE_NAMES,
+  momentAt,
   nameAndPlaceOf,
   nameOf,
   nameOfAwaited,
@@ -134,15 +134,15 @@ const tellSpan = (perspective: Perspective, span: Span): readonly StoryMoment[] 
   const [message, callee] = [MESSAGE_NAMES[span.kind].request, nameOf(perspective, to)]
   const isHeldUp = wasHeldUp(perspective.excerpt, span)
   return [
-    ...at(sent, tellSending(perspective, span)),
-    ...at(sent, tellJourney(perspective, from, 'asks', to)),
-    ...(isHeldUp ? at(sent, `The ${message} is held up on its way to ${callee}`) : []),
-    ...(isHeldUp || arrivedLate(span) ? at(arrived, `The delayed ${message} reaches ${callee}`) : []),
-    ...span.notes.flatMap(note => at(note, tellNote(perspective, span, note))),
-    ...at(answer?.sent, tellAnswer(perspective, span)),
-    ...(wasRedirected(span) ? [] : at(answer?.sent, tellJourney(perspective, to, 'answers', from))),
-    ...at(span.loss, tellLoss(perspective, span, 'request')),
-    ...(wasAcceptedLate(perspective, span) ? at(span.returned, `${from.id} gets the late answer after all`) : []),
+    ...momentAt(sent, tellSending(perspective, span)),
+    ...momentAt(sent, tellJourney(perspective, from, 'asks', to)),
+    ...(isHeldUp ? momentAt(sent, `The ${message} is held up on its way to ${callee}`) : []),
+    ...(isHeldUp || arrivedLate(span) ? momentAt(arrived, `The delayed ${message} reaches ${callee}`) : []),
+    ...span.notes.flatMap(note => momentAt(note, tellNote(perspective, span, note))),
+    ...momentAt(answer?.sent, tellAnswer(perspective, span)),
+    ...(wasRedirected(span) ? [] : momentAt(answer?.sent, tellJourney(perspective, to, 'answers', from))),
+    ...momentAt(span.loss, tellLoss(perspective, span, 'request')),
+    ...(wasAcceptedLate(perspective, span) ? momentAt(span.returned, `${from.id} gets the late answer after all`) : []),
   ]
 }
 
@@ -163,9 +163,9 @@ const tellOutcome = ({ customer, trace, spans }: Perspective): string => {
 
 /** Sentences about one event keep this order, so a timeout precedes its retry, and a write its lost answer. */
 export const tellCalls = (perspective: Perspective): readonly StoryMoment[] => [
-  ...perspective.spans.flatMap(span => at(span.timedOut, tellTimeout(perspective, span))),
+  ...perspective.spans.flatMap(span => momentAt(span.timedOut, tellTimeout(perspective, span))),
   ...perspective.spans.flatMap(span => tellSpan(perspective, span)),
   ...tellCopies(perspective),
-  ...perspective.spans.flatMap(span => at(span.loss, tellLoss(perspective, span, 'answer'))),
-  ...at(perspective.trace.ended, tellOutcome(perspective)),
+  ...perspective.spans.flatMap(span => momentAt(span.loss, tellLoss(perspective, span, 'answer'))),
+  ...momentAt(perspective.trace.ended, tellOutcome(perspective)),
 ]

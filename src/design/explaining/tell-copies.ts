@@ -9,7 +9,7 @@ import { type StoreChange, storeChangesOf } from '../running/records.ts'
 import { type Copy, notesOf } from '../running/spans.ts'
 import { type Excerpt, letterOf } from './excerpt.ts'
 import { isLostWrite, type Mechanism } from './mechanisms.ts'
-import { at, type Perspective, type StoryMoment, tellJourney, withPlace } from './perspective.ts'
+import { momentAt, type Perspective, type StoryMoment, tellJourney, withPlace } from './perspective.ts'
 
 const ABOUT_REPLICAS: readonly Mechanism[] = [
   'replica-lag',
@@ -107,7 +107,7 @@ const firstCopiesOf = ({ trace, spans }: Perspective): readonly Copy[] =>
 
 export const tellCopies = (perspective: Perspective): readonly StoryMoment[] => [
   ...storeChangesOf(perspective.trace, perspective.spans).flatMap(change =>
-    at(change.note, tellChange(perspective, change)),
+    momentAt(change.note, tellChange(perspective, change)),
   ),
-  ...firstCopiesOf(perspective).flatMap(copy => at(copy, tellCopy(perspective, copy))),
+  ...firstCopiesOf(perspective).flatMap(copy => momentAt(copy, tellCopy(perspective, copy))),
 ]

@@ -142,7 +142,7 @@ const tellHoldings = (excerpt: Excerpt): string => {
   return clauses.length === 0 ? `In the end ${last}.` : `In the end ${clauses.join(', ')}, and ${last}.`
 }
 
-/** By default, it lists what the stores and providers hold. Empty if the request leaves nothing there. */
+/** Unless the harm has an ending of its own, it lists what the stores and providers hold. Empty if that is nothing. */
 export const tellEnding = (excerpt: Excerpt): string => {
   const { harm, cause, participants } = excerpt
   return (

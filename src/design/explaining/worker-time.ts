@@ -24,9 +24,9 @@ export interface WorkerTime {
   readonly longestWait: { readonly us: number; readonly perCallUs: number; readonly call: Span } | undefined
 }
 
-/** A refused request has not waited at all, so the period that is added up has a minimum. */
+/** The shortest period to examine. A refused request has not waited at all, so its own wait would show nothing. */
 const MIN_WATCH_US = 1_000_000
-/** What started a queue longer ago than this is no longer what keeps it long. */
+/** The longest period to examine. Anything earlier may have started the queue, but does not keep it long. */
 const MAX_WATCH_US = 10_000_000
 
 /** A call that a worker made, and the time for which it kept that worker. */

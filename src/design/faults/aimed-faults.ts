@@ -35,7 +35,7 @@ function* requestScenarios(aim: Aim, request: string): Sliced<readonly Scenario[
   const { plan } = aim
   const atMs = openingMsOf(plan)
   const { allSteps } = requestOf(plan, request)
-  // An item that a database has forgotten does harm only when the next customer buys it.
+  // A sale that a database has lost does harm only when another customer buys the same item, so one follows.
   const takes = withAction(allSteps, 'take')
   const others: Cue[] = []
   if (takes[0] !== undefined) {
@@ -54,7 +54,7 @@ function* requestScenarios(aim: Aim, request: string): Sliced<readonly Scenario[
   // An optional step fails throughout the run, because a retry or a redelivery would make up for a single failure.
   for (const { cues, faultIds } of fallible.filter(step => step.optional && !changesPath(step)).map(detourAround))
     scenarios.push(aimedScenario([...cues, after(atMs, send(plan, request))], faultIds))
-  // A repeat that finds the last item gone stops there, which hides what it would do with a full stock.
+  // With a single item in stock, a repeat stops at the `take`. Only a full stock shows what else it would do twice.
   const needsFullStock = takes.some(({ stock }) => stock > 1) && allSteps.some(isEffect)
   for (const detour of needsFullStock ? [NO_DETOUR, ...detours] : [])
     scenarios.push(...(yield* strikeScenarios(aim, { request, atMs, day: FULL_STOCK_DAY, others: [], detour })))

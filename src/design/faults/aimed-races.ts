@@ -42,7 +42,7 @@ function* customersFor(plan: DesignPlan, step: Step): Sliced<readonly Customer[]
   return requestOf(plan, request).clients.machines.map((client, turn) => ({ request, turn, client, leadMs }))
 }
 
-/** However two requests are timed, a queue or a busy worker can keep them apart. So the first write is held up. */
+/** Makes two requests overlap by delaying the first write, because a queue or a busy worker can defeat any timing. */
 function* overlapOf(plan: DesignPlan, rivals: readonly Step[], cues: readonly Cue[]): Sliced<readonly Scenario[]> {
   const calls = [...(yield* rehearse(plan, cues)).traces.values()]
     .flatMap(trace => rivals.flatMap(step => callsFor(trace, step)))
@@ -54,16 +54,9 @@ function* overlapOf(plan: DesignPlan, rivals: readonly Step[], cues: readonly Cu
 
 /** Each of `own` with each rival. Customers of different steps are paired in both orders. */
 const pairsOf = (own: readonly Customer[], rivals: readonly Customer[]): readonly Pair[] =>
-  own.flatMap(a =>
-    rivals.flatMap((b): Pair[] =>
-      own.includes(b)
-        ? [[a, b]]
-        : [
-            [a, b],
-            [b, a],
-          ],
-    ),
-  )
+  own
+    .flatMap(a => rivals.map((b): Pair => [a, b]))
+    .flatMap(([a, b]): Pair[] => [[a, b], ...(own.includes(b) ? [] : [[b, a] as const])])
 
 /** The customers who can compete at a step. Times are in ms from the start of the run. */
 interface Contest {
@@ -85,7 +78,7 @@ const sendPair = ({ plan, startMs }: Contest, [a, b]: Pair, aMs: number, bMs: nu
 function* racesIn(contest: Contest, detour: readonly Cue[]): Sliced<readonly Scenario[]> {
   const { plan, step, pairs } = contest
   const apart = pairs.filter(isAtTwoClients)
-  // With a head start of one crossing, a distant customer reaches a database together with a near one.
+  // A distant customer who starts one latency earlier reaches the database together with a near one.
   const headStartsMs = [...new Set(Object.values(plan.design.distances ?? {}))]
   const races = [
     ...[...new Set([...apart, ...pairs])]
@@ -102,7 +95,7 @@ function* racesIn(contest: Contest, detour: readonly Cue[]): Sliced<readonly Sce
 /** The two customers are on different sides of a partition, or come before and after a failover. */
 const splitsIn = (contest: Contest): readonly Scenario[] => {
   const { plan, step, pairs, startMs } = contest
-  // By then each side has a primary, if it can have one.
+  // After this long, each side of a partition has elected a primary if it is able to.
   const takenOverMs = faultMsOf(plan, [step.at]) - 1000
   const healMs = startMs + (takenOverMs + 2000)
   const separate = (from: readonly Machine[], to: readonly Machine[]): readonly Cue[] => {

@@ -66,7 +66,7 @@ function* lateFills(plan: DesignPlan, cues: readonly Cue[]): Sliced<readonly (re
   ].map(cue => [...held, cue])
 }
 
-/** If a write waits for some replicas, all of them lagging only slows it down. So each also lags by itself. */
+/** All replicas lag together. If a write waits for some of them, that only slows it, so each also lags alone. */
 const lagsOf = (plan: DesignPlan, database: Part): readonly Cue[] => {
   const [first, ...replicas] = database.machines
   const waitsForSome = replicates('semi-synchronous', 'majority', 'leaderless')(database)
@@ -77,8 +77,8 @@ const lagsOf = (plan: DesignPlan, database: Part): readonly Cue[] => {
 }
 
 /**
- * On the day of a frozen primary, luck decides whether a read is waiting there when it thaws. Here its successor
- * confirms a write, and then a read thaws it.
+ * A primary that thaws after a failover answers waiting reads with old data. On its `freeze` day, luck decides whether
+ * a read is waiting. Here its successor confirms a write, and the old primary thaws just after a read is sent to it.
  */
 function* thawsOf(
   plan: DesignPlan,

@@ -29,6 +29,7 @@ import { lagActs, slowActs } from './slow-acts.ts'
 
 /** A lag builds up in steps, because a sudden gap in the heartbeats would bring about a failover. */
 const LAG_STEP = { byMs: 400, everyMs: 250 }
+
 /** When a fault begins and ends, in ms from the start of the run. */
 export const periodOf = (plan: DesignPlan, day: Day, fault: DayFault): readonly [number, number] => {
   const openingMs = openingMsOf(plan)
@@ -147,18 +148,15 @@ const cuesOfFault = (plan: DesignPlan, day: Day, fault: DayFault, seed: number):
 
 export const cuesOfDay = (plan: DesignPlan, day: Day, seed: number): readonly Cue[] => {
   const { burst, faults = [] } = day
-  // No option can give events a cost, or keep a database as slow as it was before its capacity was scaled up. So
-  // acts do that at the start of the run.
+  const sendAtOnce = (request: string, turn: number): Cue => after(openingMsOf(plan), send(plan, request, turn, true))
+  // Protocols have no option for a cost per event, or for the slowness that a database had before its capacity was
+  // scaled up. So both are set by an act at the start of the run.
   const limited = partsOfKind(plan, 'database').filter(
     part => countsReplication(part) || (part.capacity && part.capacity.queryMs > 1000 / part.capacity.perS),
   )
   return [
     ...limited.map(part => atStart(...slowActs(plan, day, part, null))),
-    ...(burst
-      ? Array.from({ length: burst.count }, (_, turn) =>
-          after(openingMsOf(plan), send(plan, burst.request, turn, true)),
-        )
-      : []),
+    ...(burst ? Array.from({ length: burst.count }, (_, turn) => sendAtOnce(burst.request, turn)) : []),
     ...faults.flatMap(fault => cuesOfFault(plan, day, fault, seed)),
   ]
 }

@@ -27,7 +27,7 @@ const LAG_MS = 1000
 /** A balancer needs two failed checks, and the fault may begin just after one that passed. */
 export const CHECKS_TO_NOTICE = 3
 const RECOVERY_MS = 30_000
-/** Of a longer fault, only the beginning and the end have requests. */
+/** In a longer fault, requests are sent only during its first and its last stretch. */
 const MAX_LOADED_MS = { first: 45_000, last: 15_000 }
 
 /** The longest that it can take to notice that one of a part's machines is gone, and to do without it. */
@@ -40,9 +40,9 @@ export const detectionMsOf = (plan: DesignPlan, part: Part): number => {
   return CHECKS_TO_NOTICE * longestCheckMsOf(balancers)
 }
 
-/** Waits are taken to grow by at least this share of the time that passes, which limits the length of a day. */
+/** Waits are assumed to grow by at least this many seconds a second. Without a minimum, a day could be endless. */
 const MIN_GROWTH = 0.25
-/** A hang goes on after the first clients have given up, so that it shows in the share. */
+/** A hang lasts this many times as long as it takes the first client to give up, so that many requests fail. */
 const STARVED_FACTOR = 1.5
 
 /**
@@ -77,7 +77,7 @@ export const faultMsOf = (plan: DesignPlan, tested: readonly Part[], otherMs = 0
 /** A derived day, before its length is known. */
 interface DayOutline {
   readonly title: string
-  /** Gets the length of the fault in words. */
+  /** The day's description, given the length of the fault in words. */
   readonly about: (length: string) => string
   readonly fault: DayFault
   readonly part?: Part
@@ -85,7 +85,7 @@ interface DayOutline {
   readonly tests?: readonly Part[]
 }
 
-/** A request that finds a stock empty skips its later steps, so a fault that came after the sale would test nothing. */
+/** Extra items for each stock that would run out. A request that finds none skips its later steps, untested. */
 const topUpsOf = (plan: DesignPlan, forMs: number): readonly (readonly [item: string, count: number])[] => {
   const takes = withAction(plan.steps.values(), 'take').filter(({ undoes }) => undoes === null)
   return [...groupBy(takes, ({ name }) => name)].flatMap(([item, steps]) => {
@@ -128,33 +128,21 @@ const outlinesForPart = (part: Part): readonly DayOutline[] => {
   const one = machines.length === 1 ? called : `one of the ${machines.length} machines of ${called}`
   const takesMs = Math.max(MIN_SLOW_MS, Math.round(SLOWDOWN * workMsOf(part)))
   const slowness = `Each ${'takesMs' in part ? 'request' : 'message'} takes ${formatDuration(takesMs)} at ${called}`
-  const outline = (
-    verb: DayVerb,
-    fault: DayFault,
-    about: DayOutline['about'],
-    tests: readonly Part[] = [],
-  ): DayOutline => ({
-    title: dayIdOf(verb, part),
-    about,
-    fault,
-    part,
-    tests,
-  })
+  const lag = `The replicas of ${called} fall ${formatDuration(LAG_MS)} behind`
+  const outline = (verb: DayVerb, fault: DayFault, about: DayOutline['about']): DayOutline => {
+    const stopsMachine = verb === 'crash' || verb === 'destroy' || verb === 'freeze'
+    return { title: dayIdOf(verb, part), about, fault, part, tests: stopsMachine ? [part] : [] }
+  }
   return [
-    outline('crash', { crash: name }, time => `A crash takes down ${one} for ${time}`, [part]),
+    outline('crash', { crash: name }, time => `A crash takes down ${one} for ${time}`),
     kind === 'database' &&
-      outline('destroy', { destroy: name }, time => `Loss of ${one} with its disk, replaced after ${time}`, [part]),
-    outline('freeze', { freeze: name }, time => `A freeze stops ${one} for ${time}`, [part]),
+      outline('destroy', { destroy: name }, time => `Loss of ${one} with its disk, replaced after ${time}`),
+    outline('freeze', { freeze: name }, time => `A freeze stops ${one} for ${time}`),
     outline('slow', { slow: name, takesMs }, time => `${slowness}, for ${time}`),
     kind !== 'relay' && outline('error', { error: name }, time => `Every call to ${called} gets an error for ${time}`),
     kind === 'cache' &&
       outline('cold', { crash: name, forMs: INSTANT_RESTART_MS }, () => `A restart empties ${called}`),
-    servesStaleReads(part) &&
-      outline(
-        'lag',
-        { lag: name, takesMs: LAG_MS },
-        time => `The replicas of ${called} fall ${formatDuration(LAG_MS)} behind for ${time}`,
-      ),
+    servesStaleReads(part) && outline('lag', { lag: name, takesMs: LAG_MS }, time => `${lag} for ${time}`),
   ].filter(each => each !== false)
 }
 
@@ -174,7 +162,7 @@ const outlinesForWire = ({ from, to }: Wire): readonly DayOutline[] => [
   },
 ]
 
-/** Of two places, isolating one is the same as cutting the link between them. */
+/** A design with only two places gets no `isolate` day, because that would be the same as the cut between them. */
 const outlinesForPlaces = (plan: DesignPlan): readonly DayOutline[] => {
   const { places } = plan
   const partsIn = (...some: readonly string[]): readonly Part[] =>
@@ -209,6 +197,7 @@ const outlinesForPlaces = (plan: DesignPlan): readonly DayOutline[] => {
 export const deriveDays = (plan: DesignPlan, peak: number): readonly Day[] => {
   const lastsMs = BEFORE_FAULT_MS + FAULT_MS + AFTER_FAULT_MS
   const perS = Object.fromEntries([...plan.requests.values()].map(({ name, perS }) => [name, peak * perS]))
+  const peakAbout = `The load is ${peak} times as high all day.`
   const outlines = [
     ...[...plan.parts.values()].flatMap(part => (part.kind === 'clients' ? [] : outlinesForPart(part))),
     ...plan.wires.flatMap(outlinesForWire),
@@ -216,13 +205,7 @@ export const deriveDays = (plan: DesignPlan, peak: number): readonly Day[] => {
   ]
   return [
     { title: CALM_DAY_ID, about: 'Nothing goes wrong.', lastsMs, origin: { kind: 'calm' } },
-    {
-      title: PEAK_DAY_ID,
-      about: `The load is ${peak} times as high all day.`,
-      lastsMs,
-      perS,
-      origin: { kind: 'peak' },
-    },
+    { title: PEAK_DAY_ID, about: peakAbout, lastsMs, perS, origin: { kind: 'peak' } },
     ...outlines.map(outline => dayOf(plan, outline)),
   ]
 }

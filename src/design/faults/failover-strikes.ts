@@ -116,7 +116,7 @@ export const failoversOf = (aim: Aim, span: Span): readonly Strike[] => {
   ]
 }
 
-/** A marker is a record that a `stopIfDone` checks. These calls first saved one in a database that can lose it. */
+/** The calls that first saved a marker (a record that a `stopIfDone` checks) in a database that can lose writes. */
 export const fragileMarkersOf = ({ kinds }: Aim, { request: { allSteps }, spans }: RequestTrace): readonly Span[] => {
   const markers = allSteps.filter(
     ({ action, name, target }) =>

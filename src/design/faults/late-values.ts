@@ -80,8 +80,8 @@ function* lateWritesOf(plan: DesignPlan, { promise, read, write }: ReadAndWrite)
 }
 
 /**
- * With cache-aside, the app server that has missed is the one that fills the entry, so the TTL starts only when it
- * thaws. Here the cache does the filling, so it is made to wait for that server.
+ * With real cache-aside, the app server fills the entry after a miss, so a frozen one fills it late with an old value.
+ * In this model the cache fills itself, so the database's answer is held back until that server thaws.
  */
 function* lateFillsOf(plan: DesignPlan, { promise, read, write }: ReadAndWrite): Sliced<readonly LateValue[]> {
   const { at: cache } = read

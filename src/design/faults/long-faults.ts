@@ -17,10 +17,10 @@ import { type Detour, dayOfFork, detourTo, NO_DETOUR, refusalForksOf } from './f
 import { faultKindsAt, type LongFaultKind, type LongFaultScope } from './long-fault-kinds.ts'
 import { after, afterEvent, type Cue, type LongFault, type Scenario, send } from './scenario.ts'
 
-/** Each delivery costs events, so no fault spans more than this many, unless they all fit into a minute. */
+/** Deliveries are costly to simulate, so a fault lasts for at most this many, or for a minute if that is longer. */
 const MAX_DELIVERIES_TRIED = 300
 
-/** A fault at one moment of a request, whose length is still open. */
+/** A fault that begins at one moment of a request, and can be run with any length. */
 export interface AdjustableFault {
   readonly promises: readonly DataPromise[]
   /** The lengths to try, in whole seconds and the shortest first. Each just outlasts one of the design's limits. */
@@ -37,7 +37,7 @@ interface Limits {
   readonly maxMs: number
 }
 
-/** How long a call is tried again: by its step, and then by its job's queue or by its callers. */
+/** For how long a call is retried: first by its step, and then by its job's queue or by its callers. */
 export const limitsAt = (span: Span): Limits => {
   const { clients, entry, steps } = span.trace.request
   const stepMs = span.step && span.kind === 'call' ? [longestMsOf(span.step)] : []
@@ -93,7 +93,7 @@ function* pathsOf(plan: DesignPlan, start: readonly Cue[], day: Day) {
   return paths
 }
 
-/** The tries and redeliveries of a step are all alike. Calls come first, because their faults make plainer stories. */
+/** One span for each step and callee, because retries are alike. Calls come first, for their plainer stories. */
 const firstSpansOf = (spans: readonly Span[]): readonly Span[] =>
   [...groupBy(spans, ({ kind, step, to }) => `${kind} ${step?.id} ${to.part.name}`).values()]
     .map(([first]) => first)

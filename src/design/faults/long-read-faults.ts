@@ -18,7 +18,7 @@ import { readsAt } from './probes.ts'
 import { after, type Cue, dayIdOf, ON_COMPLETION, send } from './scenario.ts'
 import { timingOf } from './step-timing.ts'
 
-/** A cache asks the replicas in turn. After these reads, whose entries have expired by then, it is this one's turn. */
+/** A cache asks the replicas in turn. These earlier reads make `replica` the next, and leave no entry behind. */
 const warmUpOf = (plan: DesignPlan, read: ReadStep, replica: Machine | undefined, readMs: number) => {
   const { at, target, request } = read
   if (at.kind !== 'cache' || replica === undefined || !spreadsReads(target)) return { cues: [], takesMs: 0 }

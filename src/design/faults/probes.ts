@@ -14,7 +14,7 @@ export const readsAt = (plan: DesignPlan, { request, target }: ReadStep, atMs: n
   return Array.from({ length: count }, (_, turn) => after(atMs, send(plan, request, turn)))
 }
 
-/** Nobody knows when a queue will hand out a write for the last time, so the value is read once more after that. */
+/** A queue may deliver a write again at any time, so the value is read once more when all work has ended. */
 export const lastReadsOf = (plan: DesignPlan, promise: ReadPromise): readonly Cue[] => {
   const read = readsOf(plan, promise).find(step => writesOf(plan, step).some(({ isAwaited }) => !isAwaited))
   return read && 'freshMs' in promise
@@ -25,7 +25,7 @@ export const lastReadsOf = (plan: DesignPlan, promise: ReadPromise): readonly Cu
 const PROBE_INTERVAL_MS = 1000
 const MAX_PROBES = 12
 
-/** Reads of records that are old enough to be due. Ordinary reads ask for the newest, which may never be due. */
+/** Reads of records that are older than `freshMs`. Ordinary reads ask for the newest, which may always be too young. */
 const olderRecordReadsOf = (
   plan: DesignPlan,
   promise: Extract<ReadPromise, { freshMs: number }>,

@@ -10,19 +10,19 @@ import type { Day } from '../reading/demands.ts'
 import type { Machine, MachineGroup, Part } from '../reading/parts.ts'
 import { type DesignPlan, requestOf } from '../reading/plan.ts'
 
-export type ScenarioAct =
-  | SimAction
-  /** A request that is not `counted` tests only the promises, and is left out of the shares. */
-  | {
-      readonly act: 'send'
-      readonly request: string
-      readonly client: NodeId
-      readonly counted: boolean
-      /** It asks for a record that was confirmed at least this long ago, instead of the newest. */
-      readonly recordAgeMs?: number
-    }
+export interface SendAct {
+  readonly act: 'send'
+  readonly request: string
+  readonly client: NodeId
+  /** If false, the request tests only the promises, and is left out of the shares. */
+  readonly counted: boolean
+  /** It asks for a record that was confirmed at least this long ago, instead of the newest. */
+  readonly recordAgeMs?: number
+}
 
-/** Acts on a run when its moment comes. The cues that follow start to wait then, and count their times from then. */
+export type ScenarioAct = SimAction | SendAct
+
+/** Something to do in a run, and when. The cues in `follows` are armed when it fires, and count time from then. */
 export interface Cue {
   readonly when:
     | { readonly afterUs: number }
@@ -80,7 +80,7 @@ export const sentIn = ({ effects }: TraceEvent, matches: MessageMatcher): readon
     effect.type === 'sent' && matches(effect.message, contentOf(effect.message)) ? effect.message.id : [],
   )
 
-/** The moment at which such a message is sent. */
+/** The moment at which a matching message is sent. */
 export const onSending = (matches: MessageMatcher) => ({
   holds: (event: TraceEvent) => sentIn(event, matches).length > 0,
 })
@@ -89,12 +89,7 @@ export const onSending = (matches: MessageMatcher) => ({
 export const ON_COMPLETION: Cue['when'] = { holds: ({ effects }) => effects.some(({ type }) => type === 'completed') }
 
 /** `turn` picks one of the request's clients, round robin. As in `Array.at`, -1 is the last. */
-export const send = (
-  plan: DesignPlan,
-  request: string,
-  turn = 0,
-  counted = false,
-): Extract<ScenarioAct, { act: 'send' }> => {
+export const send = (plan: DesignPlan, request: string, turn = 0, counted = false): SendAct => {
   const { machines } = requestOf(plan, request).clients
   return { act: 'send', request, client: (machines.at(turn % machines.length) as Machine).id, counted }
 }
@@ -126,7 +121,7 @@ export const reconfigure = (plan: DesignPlan, machine: Machine, changes: JsonObj
   config: { ...setupOf(plan, machine, day).config, ...changes },
 })
 
-export const linksBetween = (from: readonly Machine[], to: readonly Machine[]): (readonly [NodeId, NodeId])[] =>
+const linksBetween = (from: readonly Machine[], to: readonly Machine[]): (readonly [NodeId, NodeId])[] =>
   from.flatMap(a => to.filter(b => b !== a).map(b => [a.id, b.id] as const))
 
 export const setLoss = (from: readonly Machine[], to: readonly Machine[], loss: number): ScenarioAct => ({
@@ -146,13 +141,10 @@ export const cutAndHeal = (
 ]
 
 /** The machines of a place, and those of all other places. */
-export const sidesAround = (
-  { machines }: DesignPlan,
-  place: string,
-): readonly [readonly Machine[], readonly Machine[]] => [
-  [...machines.values()].filter(machine => machine.place === place),
-  [...machines.values()].filter(machine => machine.place !== place && machine.place !== undefined),
-]
+export const sidesAround = (plan: DesignPlan, place: string): readonly [readonly Machine[], readonly Machine[]] => {
+  const placed = [...plan.machines.values()].filter(machine => machine.place !== undefined)
+  return [placed.filter(machine => machine.place === place), placed.filter(machine => machine.place !== place)]
+}
 
 /** Null ends the strategy. */
 export const setStrategy = ({ machines }: MachineGroup, strategy: string | null): readonly ScenarioAct[] =>

@@ -1,46 +1,39 @@
 // The acts that slow a part down, or make its replicas lag.
 import { msToUs } from '#/engine/kernel/time.ts'
+import type { LinkSpec } from '#/engine/sim/spec.ts'
 import { latencyOf } from '../compiling/compile-plan.ts'
 import { burstOf } from '../compiling/machine-setup.ts'
 import { type Day, isDerived } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, countsReplication, hasPrimaryAndReplicas, type Part } from '../reading/parts.ts'
+import { type App, countsReplication, hasPrimaryAndReplicas, type Machine, type Part } from '../reading/parts.ts'
 import type { DesignPlan } from '../reading/plan.ts'
-import { linksBetween, reconfigure, type ScenarioAct } from './scenario.ts'
+import { reconfigure, type ScenarioAct } from './scenario.ts'
 
 export const SLOWDOWN = 10
+
+const setLatency = (from: Machine, to: Machine, latencyMs: LinkSpec['latencyMs']): ScenarioAct => ({
+  act: 'link',
+  links: [[from.id, to.id]],
+  set: { latencyMs },
+})
 
 /** Sets how long messages from a database's first machine to its others take; null for the usual time. */
 export const lagActs = (
   plan: DesignPlan,
   { machines: [first, ...replicas] }: Pick<Part, 'machines'>,
   ms: number | null,
-): readonly ScenarioAct[] =>
-  replicas.map(replica => ({
-    act: 'link',
-    links: linksBetween([first], [replica]),
-    set: { latencyMs: ms ?? latencyOf(plan, first, replica) },
-  }))
+): readonly ScenarioAct[] => replicas.map(replica => setLatency(first, replica, ms ?? latencyOf(plan, first, replica)))
 
 /** Holds up what a part sends to other parts, without limiting how much it can send. */
 const delayActs = (plan: DesignPlan, part: Part, extraMs: number): readonly ScenarioAct[] => {
   const peers = new Set(plan.wires.flatMap(({ from, to }) => (from === part ? to : to === part ? from : [])))
-  return part.machines.flatMap(from =>
-    [...peers]
-      .flatMap(({ machines }) => machines)
-      .map(
-        (to): ScenarioAct => ({
-          act: 'link',
-          links: [[from.id, to.id]],
-          set: { latencyMs: latencyOf(plan, from, to, extraMs) },
-        }),
-      ),
-  )
+  const receivers = [...peers].flatMap(({ machines }) => machines)
+  return part.machines.flatMap(from => receivers.map(to => setLatency(from, to, latencyOf(plan, from, to, extraMs))))
 }
 
-/** A worker's rest stands for the requests that scaling has left out. Those would be slower too, so the rest grows. */
+/** `restMs` stands for requests that scaling has left out. They would be slowed too, so it grows in proportion. */
 const slowedRestMsOf = (plan: DesignPlan, app: App, takesMs: number): number => {
-  const { busy = 0, perS = 1 } = offeredLoadsOf(plan).get(app) ?? {}
+  const { busy, perS } = offeredLoadsOf(plan).get(app)!
   const workMs = (1000 * (busy ?? 0) * app.workers * app.machines.length) / perS - app.restMs
   return Math.round((app.restMs * (workMs - app.takesMs + takesMs)) / workMs)
 }

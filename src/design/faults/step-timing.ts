@@ -8,7 +8,7 @@ import { firstTraceOf, rehearse } from './aimed-scenario.ts'
 import { detourTo } from './forks.ts'
 import { after, send } from './scenario.ts'
 
-/** When a step of an undisturbed request gets how far, in ms from the sending of the request. */
+/** The progress of a step in an undisturbed request, in ms from when the request was sent. */
 export interface Timing {
   /** Its first call is sent. */
   readonly stepMs: number

@@ -35,10 +35,10 @@ const takesAnotherPath = ({ spans }: RequestTrace): boolean =>
 const checksMarker = (step: Step): boolean => step.action === 'read' && step.stopIfDone
 
 /**
- * A retry that goes to a distant machine comes too late to race with the first try, which is `held`. This returns the
- * delays of that try with which both check for a marker at the same moment, or either is just ahead.
+ * A retry that goes to a distant machine comes too late to race with the first try, which is `held`. These are the
+ * delays of the first try with which both tries check the marker at the same moment, or with one of them just ahead.
  */
-const lagsToMeet = (trace: RequestTrace, held: MessageId): readonly number[] =>
+const racingDelaysOf = (trace: RequestTrace, held: MessageId): readonly number[] =>
   trace.request.allSteps.filter(checksMarker).flatMap(check => {
     // A call that is only redirected to the leader checks nothing.
     const calls = callsFor(trace, check).filter(hasWorked)
@@ -67,7 +67,7 @@ function* lostMarkerScenarios(
     for (const repeat of repeats.filter(each => each.at.index > at.index))
       scenarios.push(aimedScenario([...markerLost.cues, ...repeat.cues], [...faultIds, ...repeat.faultIds], target.day))
   }
-  // Those repeats may all be used up during the outage. A first try that is held up until the end never comes too soon.
+  // The retries may all be used up while the database is out. So the first try is also held back until all work ends.
   for (const { sent, message, to } of chainTo(marker).filter(canBeRepeated).toReversed()) {
     const held = [...start, afterEvent(sent.index, [hold(message)])]
     const releaseAtRest: Cue = { when: { atRest: true }, acts: [release(message)] }
@@ -111,7 +111,7 @@ export function* strikeScenarios(aim: Aim, target: StruckRequest): Sliced<readon
     const struck = aimedScenario([...start, ...cues], faultIds, target.day)
     scenarios.push(struck)
     if (race && plan.design.distances && trace.request.allSteps.some(checksMarker))
-      for (const lagMs of lagsToMeet(traceIn(yield* runScenario(plan, struck), target), race.held))
+      for (const lagMs of racingDelaysOf(traceIn(yield* runScenario(plan, struck), target), race.held))
         scenarios.push({ ...struck, cues: [...start, ...race.cuesFor(lagMs)] })
   }
   for (const { at, cues, faultIds } of lostAnswersOfAllTries(aim, trace).filter(isNew))

@@ -17,7 +17,7 @@ export interface Strike {
   readonly race?: { readonly held: MessageId; cuesFor(lagMs: number): readonly Cue[] }
 }
 
-/** What it takes to aim faults at a design. */
+/** A design, and the kinds of fault to aim at it. */
 export interface Aim {
   readonly plan: DesignPlan
   readonly kinds: readonly AimedFaultKind[]
@@ -25,7 +25,7 @@ export interface Aim {
   replacementMsOf(machine: Machine): number
 }
 
-/** The customer closes the app, so this request is not retried. The client's later requests are. */
+/** The customer closes the app, so this request is not retried. Later requests of the same client still are. */
 export const leaveAt = (plan: DesignPlan, { op, request }: RequestTrace, { index }: Stamp): Cue => {
   const client = plan.machines.get(op.client) as Machine
   const comesBack: Cue = {

@@ -1,7 +1,8 @@
 // What a day with one fault shows besides its shares: how hard the callers hit the failing part, and whether the system
 // came back by itself.
+import { maxBy } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf, openingUsOf } from '../compiling/compile-plan.ts'
 import { periodOf } from '../faults/day-cues.ts'
 import { derivedFaultOf, subjectsOf } from '../reading/demands.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -21,7 +22,7 @@ export const NO_AFTERMATH: Aftermath = { recovery: null, amplification: null }
 const recoveryOf = (run: DesignRun, faultEndUs: number, recoveryMs: number): Aftermath['recovery'] => {
   const traces = [...run.traces.values()].filter(({ sent }) => sent.atUs <= run.trafficEndUs)
   const lastFailure = traces.findLast(({ op }) => op.outcome !== 'ok')
-  if (!lastFailure || !isHealthy(traces, msToUs(openingMsOf(run.plan)) + RECOVERY_WINDOW_US / 2)) return null
+  if (!lastFailure || !isHealthy(traces, openingUsOf(run.plan) + RECOVERY_WINDOW_US / 2)) return null
   // The traffic ends early only if the system has recovered.
   const hasWaitedInFull = run.trafficEndUs >= msToUs(openingMsOf(run.plan) + run.scenario.day.lastsMs + recoveryMs)
   const hasRecovered = !hasWaitedInFull || isHealthy(traces, run.trafficEndUs)
@@ -36,13 +37,8 @@ const amplificationOf = (run: DesignRun, part: string, fromUs: number, toUs: num
     spans.filter(
       span => span.to.part.name === part && span.sent.atUs >= fromUs && span.sent.atUs < toUs && !isFollowUp(span),
     ).length
-  const counts = [...run.traces.values()].map(trace => ({
-    request: trace.request.name,
-    part,
-    calls: countCalls(trace),
-  }))
-  const [most] = counts.sort((a, b) => b.calls - a.calls)
-  return most && most.calls > 0 ? most : null
+  const most = maxBy([...run.traces.values()], countCalls)
+  return most && countCalls(most) > 0 ? { request: most.request.name, part, calls: countCalls(most) } : null
 }
 
 export const aftermathOf = (run: DesignRun): Aftermath => {

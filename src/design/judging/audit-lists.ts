@@ -75,7 +75,8 @@ export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string
     steps.some(each => each.request === trace.request.name && wasDue(trace, each)) &&
     !(wasDeclined(trace) && !holdersOf(run, step).includes(trace.op.id))
   const sales = [...run.traces.values()].filter(wasPromised).map(trace => saleOf(trace, step))
-  if (sales.length <= stock) return []
+  const sold = sales.length
+  if (sold <= stock) return []
   const isSplit = step.at.replication === 'split'
   const lastBuyer = sales.findLast(({ seen }) => seen?.left === 1)?.trace
   const isSameItem = ({ seen: a }: Sale, { seen: b }: Sale): boolean =>
@@ -84,15 +85,6 @@ export const oversoldItems = (run: DesignRun, promise: DataPromise, name: string
     .map((sale, index) => ({ ...sale, rival: sales.slice(0, index).findLast(other => isSameItem(sale, other))?.trace }))
     .filter(({ seen, rival }) => seen === null || rival)
     .sort((a, b) => (a.seen?.left ?? 0) - (b.seen?.left ?? 0))
-    .slice(0, sales.length - stock)
-    .map(({ trace, rival }) => ({
-      kind: 'oversale',
-      promise,
-      trace,
-      step,
-      rival,
-      lastBuyer,
-      sold: sales.length,
-      stock,
-    }))
+    .slice(0, sold - stock)
+    .map(({ trace, rival }) => ({ kind: 'oversale', promise, trace, step, rival, lastBuyer, sold, stock }))
 }

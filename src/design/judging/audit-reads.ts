@@ -11,7 +11,6 @@ import { idsInCall } from '../running/records.ts'
 import { refusalsOf } from '../running/refusals.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import {
-  answerOf,
   callsFor,
   chainTo,
   hasWorked,
@@ -22,14 +21,14 @@ import {
   type Span,
   wasDue,
 } from '../running/spans.ts'
-import type { Breach } from './harm.ts'
+import type { Breach, StaleRead } from './harm.ts'
 
 interface Write {
   readonly trace: RequestTrace
   readonly value: number
   /** When its client got an OK or its database sent one, whichever came first. Infinity if neither happened. */
   readonly confirmedUs: number
-  /** The latest moment at which it can have taken effect: its client's OK, or else `answeredUs`. */
+  /** When it had surely taken effect: at its client's OK, or without one, at `answeredUs`. */
   readonly endUs: number
   /** When its first call was sent; -Infinity if it made none. */
   readonly calledUs: number
@@ -42,18 +41,15 @@ const writeOf = (trace: RequestTrace, steps: readonly Step[]): Write => {
   const answered = calls.filter(hasWorked)
   const { op } = trace
   // A request that is confirmed at a queue and then refused has changed nothing.
-  const isOwed =
-    isConfirmed(op) &&
-    (answered.length > 0 ||
-      (refusalsOf(trace).length === 0 &&
-        steps.some(step => step.request === trace.request.name && wasDue(trace, step))))
+  const isDue = (step: Step): boolean => step.request === trace.request.name && wasDue(trace, step)
+  const wasPromised = isConfirmed(op) && (answered.length > 0 || (refusalsOf(trace).length === 0 && steps.some(isDue)))
   const answeredUs = answered.length === 0 ? Infinity : Math.max(...answered.map(({ finished }) => finished?.atUs ?? 0))
-  const toldUs = isOwed ? (op.returnedUs as number) : Infinity
+  const toldUs = wasPromised ? (op.returnedUs as number) : Infinity
   return {
     trace,
     value: Number(op.input),
     confirmedUs: Math.min(toldUs, ...answered.map(({ finished }) => finished?.atUs ?? Infinity)),
-    endUs: isOwed ? toldUs : answeredUs,
+    endUs: wasPromised ? toldUs : answeredUs,
     calledUs: calls[0]?.sent.atUs ?? -Infinity,
     answeredUs,
   }
@@ -73,13 +69,11 @@ const mustSee = (read: ReadStep, write: Step): boolean =>
   write.request === read.request && (comesBefore(write, read) || (read.record && !read.isAwaited && write.isAwaited))
 
 /** A stale value does harm only if a job used it, or it reached the client. */
-const wasUsed = (read: Span): boolean =>
-  outcomeOf(read) === 'ok' &&
-  (isInJob(read) ||
-    chainTo(read).every(
-      span =>
-        span.returned !== null && span.returned.index <= (read.trace.ended?.index ?? 0) && answerOf(span) === 'ok',
-    ))
+const wasUsed = (read: Span): boolean => {
+  const endIndex = read.trace.ended?.index ?? 0
+  const cameBack = (span: Span): boolean => outcomeOf(span) === 'ok' && (span.returned?.index ?? 0) <= endIndex
+  return outcomeOf(read) === 'ok' && (isInJob(read) || chainTo(read).every(cameBack))
+}
 
 /** Whether some read came after a write that it had to see. */
 export const hasReadAfterWrite = (run: DesignRun, promise: ReadPromise): boolean =>
@@ -87,14 +81,12 @@ export const hasReadAfterWrite = (run: DesignRun, promise: ReadPromise): boolean
     const last = tracesOf(run, promise.request)
       .flatMap(trace => callsFor(trace, step))
       .findLast(wasUsed)
-    return (
-      last &&
-      writesOf(run.plan, step).some(write => {
-        const readsOwn = step.record ? write.request === step.request : 'seesOwn' in promise
-        const isEarlier = (trace: RequestTrace): boolean => writeOf(trace, [write]).confirmedUs <= last.sent.atUs
-        return (!readsOwn || mustSee(step, write)) && tracesOf(run, write.request).some(isEarlier)
-      })
-    )
+    if (last === undefined) return false
+    return writesOf(run.plan, step).some(write => {
+      const readsOwn = step.record ? write.request === step.request : 'seesOwn' in promise
+      const isEarlier = (trace: RequestTrace): boolean => writeOf(trace, [write]).confirmedUs <= last.sent.atUs
+      return (!readsOwn || mustSee(step, write)) && tracesOf(run, write.request).some(isEarlier)
+    })
   })
 
 /** The writes that a read could return, in the order in which they were confirmed. */
@@ -129,16 +121,8 @@ const staleReadsAt = (run: DesignRun, promise: ReadPromise, step: ReadStep): rea
     if (missed === undefined) return []
     const staleUs = read.sent.atUs - missed.confirmedUs
     if ('freshMs' in promise && staleUs <= msToUs(promise.freshMs)) return []
-    return {
-      kind: 'stale-read',
-      promise,
-      trace: read.trace,
-      step,
-      read,
-      missed: missed.trace,
-      staleUs,
-      older: source?.trace,
-    }
+    const stale: StaleRead = { step, read, missed: missed.trace, staleUs, older: source?.trace }
+    return { kind: 'stale-read', promise, trace: read.trace, ...stale }
   })
 }
 

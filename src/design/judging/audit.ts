@@ -66,16 +66,14 @@ const gapsIn = (run: DesignRun, promise: EveryPromise, wanted: readonly Step[]):
     if (isItselfDeclined && unless === 'declined') return true
     if (isItselfDeclined && isConfirmed(trace.op)) return false
     const held = triggers.filter(step => countHeld(run, trace, [step]) > 0)
-    // A decline ends a request in good order, unless something that the customer paid for or holds is left behind.
+    // A decline excuses the gap if it leaves only records behind, and no call or item.
     return declines.length > 0 && !holders && held.every(({ action }) => action === 'save')
   }
   // No design can finish a poison job, but it has to finish all the others.
-  const hasPoison = run.scenario.day.faults?.some(fault => 'poison' in fault)
+  const hasPoison = (run.scenario.day.faults ?? []).some(fault => 'poison' in fault)
+  const isPoison = (trace: RequestTrace): boolean => hasPoison && hasCrashedConsumer(run, trace)
   return tracesOf(run, request)
-    .filter(
-      trace =>
-        countHeld(run, trace, wanted) === 0 && hasTrigger(trace) && !(hasPoison && hasCrashedConsumer(run, trace)),
-    )
+    .filter(trace => countHeld(run, trace, wanted) === 0 && hasTrigger(trace) && !isPoison(trace))
     .map(trace => ({
       breach: { kind: 'gap', promise, trace, wanted, triggers: [...takes, ...triggers] },
       isExempt: isExempt(trace),
@@ -89,7 +87,7 @@ const gapsOf = (run: DesignRun, promise: EveryPromise): readonly Gap[] =>
 export const countExempt = (run: DesignRun, promise: DataPromise): number =>
   'every' in promise ? gapsOf(run, promise).filter(({ isExempt }) => isExempt).length : 0
 
-/** Whether a request got to all the steps that a promise is about. Otherwise it was kept only by default. */
+/** Whether some request got to all the steps that a promise is about. If none did, the run proves nothing. */
 export const wasTested = (run: DesignRun, promise: DataPromise): boolean => {
   if (isAboutReads(promise)) return hasReadAfterWrite(run, promise)
   const steps = requestOf(run.plan, promise.request).allSteps.filter(({ action }) => action !== 'read')

@@ -16,16 +16,14 @@ import type { Shortfall } from './harm.ts'
 /** A part in front of which work piles up. */
 export interface Backlog {
   readonly part: string
-  /**
-   * The workers that the load would keep busy, or for a database its queries a second. Null for jobs that always fail.
-   */
+  /** The workers of an app, or the queries a second of a database. Null if the backlog is of jobs that always fail. */
   readonly needed: number | null
   readonly available: number
 }
 
 export type BacklogFinding = { readonly backlog: Backlog; readonly harm: Shortfall }
 
-/** How many requests a second each request stands for. Only the later half counts, because caches are warm by then. */
+/** The requests a second that each trace represents. Only the second half of a run counts, when caches are warm. */
 const weightsOf = (run: DesignRun): ReadonlyMap<RequestTrace, number> =>
   new Map(
     Object.entries(ratesOf(run.plan, run.scenario.day)).flatMap(([name, perS]) => {
@@ -89,7 +87,7 @@ const stuckJobsOf = (run: DesignRun, where: 'queue' | 'dead letters'): readonly 
   }))
 }
 
-/** An overloaded database keeps its callers' workers busy, so it is named in their place. */
+/** An overloaded database also keeps its callers' workers busy, so only the database is reported. */
 const overloadsOf = (run: DesignRun, counts: (span: Span) => boolean): readonly BacklogFinding[] => {
   const load: Load = { weights: weightsOf(run), spansTo: machine => (run.spansTo.get(machine) ?? []).filter(counts) }
   const atDatabases = partsOfKind(run.plan, 'database').flatMap(part => findingsAtDatabase(load, part))

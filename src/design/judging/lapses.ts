@@ -41,7 +41,7 @@ export type Lapse = Flaw & {
 /** For each flaw of each kind of request, the lapse with the lowest severity. */
 export type Lapses = Map<string, Lapse>
 
-/** Follows "a request could". */
+/** Completes the sentence "A request could ...". */
 export const describeFlaw = (flaw: Flaw): string => {
   const { name } = flaw.effect.step
   if (flaw.kind === 'repeat') return `get its ${name} twice`
@@ -92,14 +92,14 @@ const flawsOf = (trace: RequestTrace, counters: Counters): readonly Flaw[] => {
   )
   return counts.flatMap(({ effect, count }): readonly Flaw[] => {
     if (count > 0) return count > 1 ? [{ kind: 'repeat', effect }] : []
-    // A call can always be cut off after one of its own steps. What that leaves undone is counted step by step.
+    // An unfinished call to an app is no gap beside its own steps, because those are counted one by one.
     const others = held.filter(other => !flatten(effect.step.steps).includes(other.step))
     const isOwed = isConfirmed(trace.op) && !isDeclined
     return (isOwed ? [null, ...others] : others).map(beside => ({ kind: 'gap', effect, beside }))
   })
 }
 
-/** Adds those of a run to `lapses`. */
+/** Adds the lapses of a run to `lapses`. */
 export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
   if (run.ending === 'cut-short') return
   const circumstances = circumstancesOf(run)

@@ -66,7 +66,7 @@ function* searchErrors(plan: DesignPlan, request: string) {
     if (calls === null) fatal.push(parts)
     if (calls === null || parts.length === MAX_SET_SIZE) continue
     if (parts.length === 0) usual = calls
-    // The last failure belongs in a smallest set only together with a call that it has brought about.
+    // Only new calls, such as those of a fallback, are worth failing next. The others were tried with a smaller set.
     const added = calls.filter(({ step, to }) => !before.some(old => old.step === step && old.to.part === to.part))
     for (const part of partsIn(added)) if (!parts.includes(part)) queue.push({ parts: [...parts, part], before: calls })
   }

@@ -3,7 +3,7 @@ import type { NodeId } from '#/engine/kernel/ids.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
 import type { Database, Machine } from '../reading/parts.ts'
 import { partsOfKind } from '../reading/plan.ts'
-import { wasOutAt } from '../running/observations.ts'
+import { spansToPart, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { ratesOf } from '../running/traffic.ts'
 
@@ -33,8 +33,7 @@ interface Arrival extends Omit<LoadSource, 'count'> {
 
 /** A query that is lost as it is sent never arrives, and a machine that is out answers none. */
 const arrivalsAt = (run: DesignRun, part: Database): readonly Arrival[] => {
-  const queries = part.machines
-    .flatMap(machine => run.spansTo.get(machine) ?? [])
+  const queries = spansToPart(run, part)
     .filter(({ sent, loss }) => loss?.index !== sent.index)
     .filter(({ to, sent }) => part.capacity?.counts !== 'queries' || !wasOutAt(run, to, sent.atUs))
     .map(({ from, to, sent, trace }) => ({ from: from.part.name, request: trace.request.name, to, atUs: sent.atUs }))

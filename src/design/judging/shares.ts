@@ -4,12 +4,12 @@ import { groupBy } from '#/engine/kernel/group-by.ts'
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingUsOf } from '../compiling/compile-plan.ts'
 import { CONFIRMED, type Day, derivedFaultOf } from '../reading/demands.ts'
-import { findStep, requestOf } from '../reading/plan.ts'
+import { hasJobs, requestOf } from '../reading/plan.ts'
 import { isGroup, type Step } from '../reading/steps.ts'
 import { isInJob, jobsOf } from '../running/jobs.ts'
-import { tracesOf } from '../running/observations.ts'
+import { notedSteps, tracesOf } from '../running/observations.ts'
 import { refusalsOf } from '../running/refusals.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { callsFor, hasWorked, isConfirmed, type RequestTrace, rootsOf } from '../running/spans.ts'
@@ -60,13 +60,11 @@ export const timedStepNameOf = ({ timedTo = {} }: Day, request: string): string 
 
 const waitUsOf = ({ sent, ended }: RequestTrace): number => (ended?.atUs ?? Infinity) - sent.atUs
 
-const hasJobs = ({ request }: RequestTrace): boolean => request.allSteps.some(({ action }) => action === 'enqueue')
-
 /** From sending an answered request to the end of its last step; Infinity if one of its jobs was never done. */
 const durationUsOf = (trace: RequestTrace): number =>
   Math.max(
     waitUsOf(trace),
-    ...(hasJobs(trace) ? jobsOf(trace) : []).map(({ done }) => (done?.atUs ?? Infinity) - trace.sent.atUs),
+    ...(hasJobs(trace.request) ? jobsOf(trace) : []).map(({ done }) => (done?.atUs ?? Infinity) - trace.sent.atUs),
   )
 
 const timedStepOf = (day: Day, { request }: RequestTrace): Step | undefined => {
@@ -84,10 +82,8 @@ const timedUsOf = (day: Day, trace: RequestTrace): number => {
 }
 
 /** The steps that failed, and that a request went on without. */
-export const skippedStepsOf = ({ plan }: DesignRun, { notes }: RequestTrace): readonly Step[] =>
-  notes.flatMap(({ text, data }) =>
-    text === NOTE_TEXTS.goesWithout || text === NOTE_TEXTS.fallsBack ? (findStep(plan, data.step) ?? []) : [],
-  )
+export const skippedStepsOf = (run: DesignRun, trace: RequestTrace): readonly Step[] =>
+  notedSteps(run, trace, NOTE_TEXTS.goesWithout, NOTE_TEXTS.fallsBack)
 
 /** A group of steps is blamed on the part that its first member calls. */
 const partCalledBy = (step: Step): string => (step.at === step.runner ? (step.steps[0] ?? step) : step).at.name
@@ -102,7 +98,7 @@ const remarksOn = (run: DesignRun, trace: RequestTrace): readonly Omit<Remark, '
       part: request.clients.name,
     })
   for (const part of new Set(skippedStepsOf(run, trace).map(partCalledBy))) remarks.push({ kind: 'degraded', part })
-  if (!hasJobs(trace)) return remarks
+  if (!hasJobs(trace.request)) return remarks
   const timeout = spans.find(
     span => span.kind === 'call' && span.timedOut && span.from.part.kind === 'app' && isInJob(span),
   )
@@ -136,7 +132,7 @@ const percentOf = (run: DesignRun, request: string, traces: readonly RequestTrac
   const { plan, scenario } = run
   const gap = derivedFaultOf(scenario.day)?.gap
   if (!gap) return (100 * served) / traces.length
-  const [fromUs, toUs] = [msToUs(openingMsOf(plan) + gap.fromMs), msToUs(openingMsOf(plan) + gap.toMs)]
+  const [fromUs, toUs] = [openingUsOf(plan) + msToUs(gap.fromMs), openingUsOf(plan) + msToUs(gap.toMs)]
   const distanceUsOf = ({ sent }: RequestTrace): number => Math.max(fromUs - sent.atUs, sent.atUs - toUs)
   const marginUs = Math.max(GAP_MARGIN_US, Math.min(...traces.map(distanceUsOf)))
   const near = traces.filter(trace => distanceUsOf(trace) <= marginUs)

@@ -71,7 +71,7 @@ const isOkNotable = ({ excerpt: { harm, cause }, span, original, distanceMs }: D
 const isDrawnOnArrival = (call: DrawnCall, sent: Stamp, arrival: Stamp, isLate: boolean): boolean => {
   const { excerpt, span, original, caller } = call
   if (!wasOut(excerpt.run, span.to, { fromUs: sent.atUs, toUs: arrival.atUs })) return isLate || 'customer' in caller
-  // The sender has stopped since, and would seem to answer while it is down. Only an overtaken answer is worth that.
+  // The sender has stopped since, so it would seem to answer while it is down. Only an overtaken answer justifies that.
   return isLate && (original.timedOut !== null || excerpt.harm?.kind === 'stale-read')
 }
 

@@ -3,7 +3,7 @@ import { pluralOf } from '#/engine/kernel/plural.ts'
 import { maxBy, sum } from '#/engine/kernel/sum.ts'
 import { formatDuration, msToUs } from '#/engine/kernel/time.ts'
 import type { ChartOutcome, TimeChartShape, TimeSeries } from '#/engine/pictures/shapes/time-chart.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf, openingUsOf } from '../compiling/compile-plan.ts'
 import type { Excerpt } from '../explaining/excerpt.ts'
 import { placeNameOf } from '../explaining/names.ts'
 import { periodOf } from '../faults/day-cues.ts'
@@ -70,8 +70,6 @@ const intervalMsOf = ({ plan, scenario }: DesignRun, requests: readonly Request[
   return INTERVALS_MS.find(isSmooth) ?? 1000
 }
 
-const startUsOf = ({ plan }: DesignRun): number => msToUs(openingMsOf(plan))
-
 const chartOf = (run: DesignRun, title: string, intervalMs: number, series: TimeSeries): TimeChartShape => {
   const { burst } = run.scenario.day
   const gap = derivedFaultOf(run.scenario.day)?.gap
@@ -92,7 +90,7 @@ const backlogChartOf = (
   parts: readonly Part[],
   toUs: number,
 ): TimeChartShape => {
-  const fromUs = startUsOf(run)
+  const fromUs = openingUsOf(run.plan)
   const intervalMs = minIntervalMs * Math.ceil((toUs - fromUs) / msToUs(minIntervalMs) / MAX_INTERVALS)
   const values = Array.from({ length: Math.ceil((toUs - fromUs) / msToUs(intervalMs)) }, (_, index) =>
     Math.max(...parts.map(part => backlogAt(run, part, fromUs + (index + 1) * msToUs(intervalMs)) ?? 0)),
@@ -107,7 +105,7 @@ const chartOutcomeOf = (run: DesignRun, trace: RequestTrace): ChartOutcome => {
 
 /** Counts each request in the interval in which it was sent. The last interval includes its end. */
 const outcomeSeriesOf = (run: DesignRun, traces: readonly RequestTrace[], intervalMs: number): TimeSeries => {
-  const positionOf = (atUs: number): number => (atUs - startUsOf(run)) / msToUs(intervalMs)
+  const positionOf = (atUs: number): number => (atUs - openingUsOf(run.plan)) / msToUs(intervalMs)
   const length = Math.ceil(positionOf(run.trafficEndUs))
   const counts = Array.from({ length }, () => ({ served: 0, degraded: 0, failed: 0 }))
   for (const trace of traces) {
@@ -122,8 +120,8 @@ const outcomeSeriesOf = (run: DesignRun, traces: readonly RequestTrace[], interv
 const LASTING_US = 2_000_000
 
 /**
- * What became of the requests: of the harmed one's kind if it was not served, or else of all. If the harm is that work
- * piles up, or if all were served and their jobs take much longer, it shows that work instead.
+ * The outcomes of the requests, or only of one kind if that kind went unserved. It shows a backlog instead if the harm
+ * is that work piles up, or if all requests were served but their jobs took much longer.
  * Null for a run without traffic, such as an aimed one.
  */
 export const dayChartOf = (run: DesignRun, excerpt: Excerpt | undefined): TimeChartShape | null => {
@@ -138,7 +136,7 @@ export const dayChartOf = (run: DesignRun, excerpt: Excerpt | undefined): TimeCh
     return backlogChartOf(run, `work waiting for ${cause.part.name}`, intervalMs, [...queues, cause.part], trafficEndUs)
   }
   // During the day, a request that does not count is only a probe for a promise. After it, such requests show recovery.
-  const dayEndUs = startUsOf(run) + msToUs(scenario.day.lastsMs)
+  const dayEndUs = openingUsOf(run.plan) + msToUs(scenario.day.lastsMs)
   const traces = [...run.traces.values()].filter(
     ({ request, isCounted, sent, ended }) =>
       requests.includes(request) && ended !== null && (isCounted || sent.atUs > dayEndUs),

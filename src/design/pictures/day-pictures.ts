@@ -5,7 +5,7 @@ import { maxBy } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import type { SystemShape } from '#/engine/pictures/shapes/system.ts'
 import type { TimeChartShape } from '#/engine/pictures/shapes/time-chart.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingUsOf } from '../compiling/compile-plan.ts'
 import { type DayResult, type Example, findHarm, keyOfExample } from '../explaining/day-result.ts'
 import { type Excerpt, excerptOf } from '../explaining/excerpt.ts'
 import { type RequestStory, storyOf } from '../explaining/story.ts'
@@ -36,13 +36,13 @@ export interface DayPictures {
   readonly run: DesignRun
   /** Null for a run without traffic. */
   readonly chart: TimeChartShape | null
-  /** The moment on the chart that shows most. */
+  /** The moment on the chart that is selected at first. */
   readonly momentMs: number
   /** A request that came to the harm, or else an ordinary one. Null if nobody sent any. */
   readonly request: { readonly story: RequestStory; readonly sequence: RequestSequence } | null
   /** `ms` is a time on the chart. The finding is a sentence on what the diagram shows of the cause. */
   systemAt(ms: number): SystemShape & { readonly finding: string | undefined }
-  /** With the path that the requests have taken by then. */
+  /** The diagram at a row of the sequence, with the path that the requests have taken by then. */
   systemAtRow(row: number): SystemShape
 }
 
@@ -54,9 +54,9 @@ const middleMsOf = ({ lastsMs, faults: [fault] = [], burst }: Day): number => {
   return burst ? 0 : (atMs + Math.min(lastsMs, atMs + forMs)) / 2
 }
 
-/** A served request that shows much: it has the most steps, uses a struck part if any does, and is sent mid-fault. */
+/** A served request to show. It prefers one that uses a struck part, has the most steps, and is sent mid-fault. */
 const ordinaryRequestOf = (run: DesignRun): RequestTrace | undefined => {
-  const middleUs = msToUs(openingMsOf(run.plan)) + msToUs(middleMsOf(run.scenario.day))
+  const middleUs = openingUsOf(run.plan) + msToUs(middleMsOf(run.scenario.day))
   const served = [...run.traces.values()].filter(trace => trace.ended !== null && isServed(run, trace))
   const parts = struckPartsOf(run)
   const struck = served.filter(({ request }) =>
@@ -77,7 +77,7 @@ const peakMsOf = (run: DesignRun, part: Part, openingUs: number): number => {
 /** Just after the harmed request was sent, or else the middle of the fault. */
 const momentMsOf = (run: DesignRun, excerpt: Excerpt | undefined): number => {
   const { day } = run.scenario
-  const openingUs = msToUs(openingMsOf(run.plan))
+  const openingUs = openingUsOf(run.plan)
   const ms = excerpt?.harm ? (excerpt.harm.trace.sent.atUs - openingUs) / 1000 : middleMsOf(day)
   const nextMs = MOMENT_GRAIN_MS * Math.floor(ms / MOMENT_GRAIN_MS + 1)
   const peakMs = day.burst && excerpt?.cause ? peakMsOf(run, excerpt.cause.part, openingUs) : 0
@@ -117,7 +117,7 @@ export function* picturesOf(
     momentMs: momentMsOf(run, excerpt),
     request,
     systemAt: ms => {
-      const atUs = msToUs(openingMsOf(plan)) + msToUs(ms)
+      const atUs = openingUsOf(plan) + msToUs(ms)
       const system = systemAt(atUs, false)
       return { ...system, loadCaption: `at ${ms / 1000} s`, finding: excerpt && findingOf(excerpt, system, atUs) }
     },

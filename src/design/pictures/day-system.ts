@@ -50,7 +50,6 @@ const withBurst = ({ plan, scenario }: DesignRun, box: SystemPart): SystemPart =
   return isSender ? { ...box, facts: [...(box.facts ?? []), `+${burst.count} at once`] } : box
 }
 
-/** The parts that the day's faults strike. */
 export const struckPartsOf = ({ plan, scenario }: DesignRun): readonly Part[] =>
   (scenario.day.faults ?? []).flatMap(subjectsOf).flatMap(name => plan.parts.get(name) ?? [])
 

@@ -37,11 +37,8 @@ export const evidenceOf = ({ run, cause }: Excerpt, from: Part, part: Part, atUs
       if (from.kind !== 'cache') return undefined
       const misses = recent().filter(({ call }) => call.kind === 'read').length
       const reads = `${formatCount(misses, 'read misses', 'reads miss')} ${from.called}`
-      return evidence(
-        'misses',
-        misses,
-        `In one second, ${reads} and ${misses === 1 ? 'goes' : 'go'} to ${part.called}.`,
-      )
+      const go = misses === 1 ? 'goes' : 'go'
+      return evidence('misses', misses, `In one second, ${reads} and ${go} to ${part.called}.`)
     }
     case 'retry-storm': {
       const count = recent().filter(isRetry).length

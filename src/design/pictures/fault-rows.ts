@@ -20,7 +20,7 @@ const machineRow = (stamp: Stamp, kind: SequenceMark['kind'], at: Machine, label
 
 const compareIds = (a: Machine, b: Machine): number => compareStrings(a.id, b.id)
 
-/** Of all the links, it shows the one whose ends matter most. That is the same one for a cut and for its healing. */
+/** A cut can have many links, but only the most relevant is drawn. Sorting makes its healing choose the same one. */
 const linkRow = (
   { cause, participants, machines }: Excerpt,
   lanes: ReadonlySet<Actor>,

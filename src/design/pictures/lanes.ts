@@ -16,7 +16,7 @@ const sortedByPart = (actors: readonly Actor[]): readonly Actor[] => {
   return [...actors.filter(actor => 'customer' in actor), ...machines]
 }
 
-/** A second customer who has a place or a server of their own comes from the right with those, as in a mirror. */
+/** The lanes to draw from the right edge: a second customer, if they have their own place or server, and those. */
 const mirroredAmong = (excerpt: Excerpt, actors: readonly Actor[], calls: readonly UnplacedRow[]): readonly Actor[] => {
   const [first, second] = actors.filter(actor => 'customer' in actor)
   if (first === undefined || second === undefined) return []
@@ -50,10 +50,8 @@ export const lanesOf = (
     [...actors.filter(actor => !mirrored.includes(actor)), ...mirrored.toReversed()].map((actor, position) => {
       // A machine can have the name of a customer, so names cannot serve as ids.
       const lane = { id: String(position), caption: captionOf(machineOf(excerpt, actor)) }
-      return [
-        actor,
-        'customer' in actor ? { ...lane, name: actor.customer, request: actor.customer } : { ...lane, name: actor.id },
-      ]
+      const names = 'customer' in actor ? { name: actor.customer, request: actor.customer } : { name: actor.id }
+      return [actor, { ...lane, ...names }]
     }),
   )
 }

@@ -149,14 +149,8 @@ export const sequenceOf = (excerpt: Excerpt, story: RequestStory): RequestSequen
   })
   if (gap) {
     const atUs = rows.at(-1)?.atUs ?? 0
-    rows.push({
-      atUs,
-      time: 'end',
-      kind: 'note',
-      lane: idOf(gap.machine),
-      label: `has no ${gap.name}`,
-      isDecisive: true,
-    })
+    const label = `has no ${gap.name}`
+    rows.push({ atUs, time: 'end', kind: 'note', lane: idOf(gap.machine), label, isDecisive: true })
   }
   return { lanes: [...lanes.values()], rows, breach: verdictOf(excerpt, story) }
 }

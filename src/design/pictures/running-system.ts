@@ -19,7 +19,7 @@ const WINDOW_US = 1_000_000
 const SATURATED = 0.9
 /** A wire is drawn as failing if more than this share of its recent calls failed. */
 const FAILING_SHARE = 0.1
-/** An overload belongs to one place if no other has this share of its load. */
+/** An overload is attributed to one place if every other place has less than this share of that place's load. */
 const BUSY_SHARE = 0.5
 
 /** The second before the moment, or the first second of the traffic. */
@@ -124,9 +124,10 @@ const ratesAt = (plan: DesignPlan, run: DesignRecording, atUs: number): Rates =>
 
 /** The name of the place that all these machines of a part are in, if the part is in other places too. */
 export const solePlaceOf = (machines: readonly Machine[]): string | undefined => {
-  const { place, part } = machines[0] ?? {}
-  const isSole = machines.every(each => each.place === place) && part?.machines.some(each => each.place !== place)
-  return isSole && place !== undefined ? placeNameOf(place) : undefined
+  const [first] = machines
+  if (first?.place === undefined) return undefined
+  const isThere = ({ place }: Machine): boolean => place === first.place
+  return machines.every(isThere) && !first.part.machines.every(isThere) ? placeNameOf(first.place) : undefined
 }
 
 const loadAt = (

@@ -32,7 +32,7 @@ interface DerivedFault {
   readonly part: string | null
   /** For how much longer requests are sent if the system has not recovered by the end. They do not count. */
   readonly recoveryMs: number
-  /** The stretch of a very long fault in which no requests are sent, counted from the first request. */
+  /** The middle of a very long fault, in which no requests are sent, counted from the first request. */
   readonly gap: { readonly fromMs: number; readonly toMs: number } | null
   /** What is added to a stock, by its item, to make up for the sales before the fault. */
   readonly topUps: { readonly [item: string]: number }
@@ -40,21 +40,24 @@ interface DerivedFault {
 
 export interface Day extends DayDefinition {
   /**
-   * Undefined for a day that a brief's author has written. An `aimed` day has no load, so cues send its only requests.
-   * `calm` and `peak` stand for a load that lasts much longer than their runs, and only a peak ever ends.
+   * Undefined for a day that a brief's author has written. An `aimed` day has no traffic, and gets its requests from
+   * cues. `calm` and `peak` run for seconds, but are judged as if they went on: calm for ever, and a peak for a while.
    */
   readonly origin?: { readonly kind: 'aimed' | 'calm' | 'peak' } | DerivedFault
 }
 
+/** The fields of a day that affect the machines' options. */
+export type DaySetup = Pick<Day, 'stock' | 'origin'>
+
 export const isAimed = ({ origin }: Pick<Day, 'origin'>): boolean => origin?.kind === 'aimed'
 
-/** Whether the day follows from the parts of a user's file. */
+/** Whether the review has derived the day from a user's file, rather than an author having written it. */
 export const isDerived = ({ origin }: Day): boolean => origin !== undefined && origin.kind !== 'aimed'
 
 export const derivedFaultOf = ({ origin }: Pick<Day, 'origin'>): DerivedFault | undefined =>
   origin?.kind === 'fault' ? origin : undefined
 
-export const stockOn = (day: Pick<Day, 'stock' | 'origin'>, take: { name: string; stock: number }): number =>
+export const stockOn = (day: DaySetup, take: { name: string; stock: number }): number =>
   day.stock ?? take.stock + (lookup(derivedFaultOf(day)?.topUps ?? {}, take.name) ?? 0)
 
 export interface Demands {

@@ -16,6 +16,7 @@ const MAX_CALL_DEPTH = 6
 const MIN_INTERVAL_MS = 50
 
 const LEAVE_OUT = 'leave out those that matter least'
+const FEWER_MACHINES = 'lower the counts, and give each machine more workers'
 
 const tooMany = (path: DefinitionPath, count: number, max: number, noun: string, remedy: string): readonly LabError[] =>
   errorIf(count > max, path, `there are ${count} ${noun}, and at most ${max} are allowed; ${remedy}.`)
@@ -43,6 +44,9 @@ const requestErrors = ({ name, allSteps }: Request): readonly LabError[] => {
   ]
 }
 
+const loadErrors = ({ name, perS }: Request): readonly LabError[] =>
+  errorIf(perS === 0, ['requests', name, 'perS'], 'this request is never sent; give it a load above 0.')
+
 const intervalErrors = (part: Part): readonly LabError[] => {
   const check = (key: string, ms: number | null): readonly LabError[] =>
     errorIf(
@@ -56,20 +60,10 @@ const intervalErrors = (part: Part): readonly LabError[] => {
 
 export const limitErrorsOf = ({ design, parts, machines, places, requests }: DesignPlan): readonly LabError[] => [
   ...sizeErrorsOf(design),
-  ...tooMany(
-    ['parts'],
-    machines.size,
-    MAX_MACHINES,
-    'machines',
-    'lower the counts, and give each machine more workers',
-  ),
+  ...tooMany(['parts'], machines.size, MAX_MACHINES, 'machines', FEWER_MACHINES),
   ...tooMany(['parts'], places.length, MAX_PLACES, 'places', 'merge some'),
   ...requests.values().flatMap(requestErrors),
   ...errorIf(requests.size === 0, ['requests'], 'there is no request; add one.'),
-  ...requests
-    .values()
-    .flatMap(({ name, perS }) =>
-      errorIf(perS === 0, ['requests', name, 'perS'], 'this request is never sent; give it a load above 0.'),
-    ),
+  ...requests.values().flatMap(loadErrors),
   ...parts.values().flatMap(intervalErrors),
 ]

@@ -10,7 +10,7 @@ import { isGroup, type ReadStep, type Step } from './steps.ts'
 
 export interface OfferedLoad {
   readonly perS: number
-  /** The share of its workers or of its capacity that this needs; null if the part has no limit. */
+  /** The share of the part's workers or capacity that the load needs; null if the part has no limit. */
   readonly busy: number | null
 }
 
@@ -41,7 +41,7 @@ const shareOfBusiest = (step: Step): number => {
   return isLocal ? 1 / new Set(target.machines.map(({ place }) => place)).size : 1
 }
 
-/** Workers, or queries a second. */
+/** An app's workers, or a database's queries a second. Undefined if the part has no limit. */
 const capacityOf = (part: Part): number | undefined => {
   if (part.kind === 'app') return part.workers * part.machines.length
   return part.kind === 'database' ? part.capacity?.perS : undefined
@@ -49,7 +49,7 @@ const capacityOf = (part: Part): number | undefined => {
 
 export const offeredLoadsOf = (plan: DesignPlan, rates: Rates = {}): ReadonlyMap<Part, OfferedLoad> => {
   const tallies = new Map([...plan.parts.values()].map(part => [part, { perS: 0, work: 0 }]))
-  // `work` is what one call uses of the part's capacity: a worker's seconds, or queries.
+  // `work` is the capacity that one call uses: worker-seconds at an app, and queries at a database.
   const offer = (part: Part, perS: number, work = 0): void => {
     const tally = tallies.get(part)!
     tally.perS += perS

@@ -32,6 +32,7 @@ export interface App extends PartOfKind<'app'> {
   readonly takesMs: number
   /** How long a worker stays occupied after a request. Scaling uses this in place of a fraction of a worker. */
   readonly restMs: number
+  /** How many requests may wait for a worker; null for any number. */
   readonly shedAbove: number | null
 }
 
@@ -61,9 +62,9 @@ export interface Database extends PartOfKind<'database'> {
   /** `single` if it has one machine, whatever the file says. */
   readonly replication: Replication | 'single'
   readonly reads: 'latest' | 'nearest' | 'any'
-  /** Whether it keeps the items of concurrent writes. */
+  /** Whether concurrent writes to a list are merged, so that it keeps the items of both. */
   readonly merges: boolean
-  /** Per machine. `messages` include those of replication, and `queries` do not. */
+  /** Per machine, or null if it takes any load. `messages` include those of replication, and `queries` do not. */
   readonly capacity: {
     readonly perS: number
     readonly counts: 'queries' | 'messages'
@@ -74,7 +75,7 @@ export interface Database extends PartOfKind<'database'> {
   readonly primaryCalled: string
 }
 
-/** Sends the jobs of an outbox to their queues. It is added for each database that has an outbox. */
+/** Sends the jobs of an outbox to their queues. A file has no relays: the plan adds one for each such database. */
 export interface Relay extends PartOfKind<'relay'> {
   readonly database: string
 }

@@ -13,7 +13,7 @@ export interface Request {
   readonly entry: App
   readonly perS: number
   readonly steps: readonly Step[]
-  /** The whole tree, each step before those within it. */
+  /** All steps of its tree, each before those within it. */
   readonly allSteps: readonly Step[]
 }
 
@@ -55,7 +55,7 @@ export const behind = (plan: Parts, part: Part): Part => {
   return 'to' in part ? behind(plan, partOf(plan, part.to)) : part
 }
 
-/** Whoever waits for a step and may retry it: the calls around it, and the clients unless it is part of a job. */
+/** The callers that wait for a step and may retry it: the calls around it and, unless it is in a job, the clients. */
 export const layersAbove = (plan: DesignPlan, step: Step): readonly (Step | Clients)[] => {
   const { parent } = step
   if (parent === null) return [requestOf(plan, step.request).clients]
@@ -63,7 +63,7 @@ export const layersAbove = (plan: DesignPlan, step: Step): readonly (Step | Clie
   return parent.action === 'enqueue' ? [] : [parent, ...layersAbove(plan, parent)]
 }
 
-/** The steps that take this one back, whether the file asks for that here or at a step around it. */
+/** The undos of a step: its own, and those within the undo of a call or a transaction around it. */
 export const undosOf = ({ steps }: DesignPlan, step: Step): readonly Step[] =>
   [...steps.values()].filter(({ undoes }) => undoes?.step === step)
 
@@ -81,6 +81,8 @@ export const findStep = ({ steps }: DesignPlan, id: unknown): Step | undefined =
 
 export const isReadOnly = ({ allSteps }: Request): boolean => allSteps.every(step => step.action === 'read')
 
+export const hasJobs = ({ allSteps }: Request): boolean => allSteps.some(step => step.action === 'enqueue')
+
 /** How long a caller waits over all its attempts, without the pauses between them. */
 export const patienceMsOf = ({ timeoutMs, retries }: Pick<Step, 'timeoutMs' | 'retries'>): number =>
   timeoutMs * (1 + retries)
@@ -89,14 +91,11 @@ export const priceOf = ({ parts }: Parts): number =>
   sum([...parts.values()].map(({ price, machines }) => price * machines.length))
 
 /** How long a message takes because of the machines' places; 0 within a place. */
-export const distanceMsOf = (
-  { design: { distances } }: Pick<DesignPlan, 'design'>,
-  from: Machine,
-  to: Machine,
-): number =>
-  distances === undefined
-    ? 0
-    : (lookup(distances, `${from.place}|${to.place}`) ?? lookup(distances, `${to.place}|${from.place}`) ?? 0)
+export const distanceMsOf = ({ design }: Pick<DesignPlan, 'design'>, from: Machine, to: Machine): number => {
+  const { distances } = design
+  if (distances === undefined) return 0
+  return lookup(distances, `${from.place}|${to.place}`) ?? lookup(distances, `${to.place}|${from.place}`) ?? 0
+}
 
 export const longestDistanceMsOf = ({ design }: DesignPlan): number =>
   Math.max(0, ...Object.values(design.distances ?? {}))

@@ -13,7 +13,7 @@ const countOf = (definition: PartDefinition): number | null => {
   return kind === 'clients' && places.length > 1 ? places.length : null
 }
 
-/** `db1`, `db2` and so on, which it adds to `taken`. A dash comes after a digit (`s3-1`), or if a name is taken. */
+/** Gives `db1`, `db2` and so on, and adds them to `taken`. A dash avoids a clash, and follows a digit: `s3-1`. */
 const machineNamesOf = (name: string, count: number, taken: Set<string>): readonly string[] => {
   for (let stem = /\d$/.test(name) ? `${name}-` : name; ; stem += '-') {
     const names = Array.from({ length: count }, (_, index) => `${stem}${index + 1}`)

@@ -88,13 +88,13 @@ const draftOf = (scope: Scope, written: WrittenStep, action: StepAction, at: Par
 }
 
 /** A default timeout is at least this many times a call's usual time. */
-const SLACK = 3
+const MIN_TIMEOUT_FACTOR = 3
 const TIMEOUT_UNIT_MS = 100
 
-/** A timeout that nobody chose must not fail a healthy call, or cut short the retries and fallbacks of a called app. */
+/** A default timeout must not fail a healthy call, or cut short the retries and fallbacks of a called app. */
 const defaultTimeoutMsOf = ({ plan }: Scope, step: Step): number => {
   const innerMs = step.action === 'invoke' && step.steps.length > 0 ? longestWorkMsOf(step.target, step.steps) : 0
-  const ms = Math.max((SLACK * usualMsOf(plan, step)) / callsOf(step), innerMs + DEFAULTS.step.timeoutMs)
+  const ms = Math.max((MIN_TIMEOUT_FACTOR * usualMsOf(plan, step)) / callsOf(step), innerMs + DEFAULTS.step.timeoutMs)
   return Math.ceil(ms / TIMEOUT_UNIT_MS) * TIMEOUT_UNIT_MS
 }
 
@@ -103,7 +103,7 @@ const withTimeout = (scope: Scope, { definition }: WrittenStep, step: Draft): Dr
   return step
 }
 
-/** As with Redis, the app commits first and then deletes the entry, and can crash in between. */
+/** A write through a cache. As with Redis, the app commits and then deletes the entry, and can crash in between. */
 const writeAside = (scope: Scope, written: WrittenStep, cache: Part): Draft => {
   const group = draftOf(scope, written, 'sequence', scope.runner)
   const member = (action: StepAction, at: Part): Step =>
@@ -124,9 +124,9 @@ const withJob = (scope: Scope, written: WrittenStep, step: Draft, rest: readonly
 }
 
 /**
- * A transaction becomes a sequence: its members that are no writes, a commit that carries the writes, and the deletions
- * from caches. The database sees no write until the commit, whereas a real one would refuse a duplicate or an empty
- * stock at once. So such a write is also checked by a read, if a step that cannot be taken back follows it.
+ * A transaction becomes a sequence: first the members that do not write, then a commit that carries the writes, and
+ * then the deletions from caches. A real database would refuse a duplicate or an empty stock at once, but this one sees
+ * no write until the commit. So if another step would run in between, a read checks for that refusal first.
  */
 const resolveTransaction = (scope: Scope, transaction: WrittenStep): Draft => {
   const { plan } = scope

@@ -64,7 +64,10 @@ const withParts = (design: Design, change: (part: Part) => Partial<PartDefinitio
 const withColdCaches = (design: Design): DesignPlan =>
   planOf(withParts(design, ({ kind }) => (kind === 'cache' ? { ttlMs: 0 } : {})))
 
-/** The capacity shrinks like the load with empty caches, unless the database would then be too busy with full ones. */
+/**
+ * Scales the capacity by as much as the load with empty caches, so that a cold start stays as hard as it was. It keeps
+ * more capacity if the database would otherwise be too busy with warm caches.
+ */
 const scaleDatabase = (real: Design, scaled: Design, part: Database): Partial<PartDefinition> => {
   const [busy, busyNow] = [busyOf(planOf(real), part), busyOf(planOf(scaled), part)]
   if (part.capacity === null || busy === 0) return {}
@@ -121,7 +124,7 @@ const scaleBy = (design: Design, factor: number, rests: boolean, minPerS: number
 
 type Distortion = { readonly part: Part; readonly how: string }
 
-/** The first part that scaling would change too much. */
+/** The first part whose behaviour scaling would change too much, if there is one. */
 const distortionOf = (real: DesignPlan, scaled: DesignPlan, peak: number): Distortion | undefined => {
   const unlike = [...partsOfKind(real, 'app'), ...partsOfKind(real, 'database')].find(part => {
     const [busy, busyNow] = [busyOf(real, part), busyOf(scaled, part)]

@@ -11,7 +11,7 @@ export const BACKOFF = { firstMs: 100, maxMs: 2000 }
 
 type Geography = Pick<DesignPlan, 'design'>
 
-/** For the caller's farthest machine. It calls an app's nearest machine, and any other part's first. */
+/** The longest round trip of any machine of `from`. Each calls the nearest machine of an app, or else the first. */
 const roundTripMs = (plan: Geography, from: Part, to: Part): number => {
   const reached = to.kind === 'app' ? to.machines : to.machines.slice(0, 1)
   const distances = from.machines.map(caller => Math.min(...reached.map(callee => distanceMsOf(plan, caller, callee))))
@@ -39,7 +39,7 @@ const innerMsOf = ({ action, steps }: Step, msOf: (step: Step) => number): numbe
 /** A list step that is not atomic reads, and then writes back. */
 export const callsOf = (step: Step): number => (isListStep(step) && !step.atomic ? 2 : 1)
 
-/** On a calm day, without waiting in any queue. `missRate` is the share of its reads that a cache passes on. */
+/** The time on a calm day, without any queueing. `missRate` is the share of its reads that a cache passes on. */
 export const usualMsOf = (plan: Geography, step: Step, missRate: (step: ReadStep) => number = () => 1): number => {
   const { runner, at, target, action } = step
   const inner =

@@ -122,22 +122,23 @@ export const ancestorsOf = ({ parent }: Step): readonly Step[] => (parent ? [par
 
 export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]
 
-/** The steps that must fail for this one to run, because it is in their fallbacks. The nearest comes first. */
+/** The steps in whose fallbacks this one lies, the nearest first. It runs only if they fail. */
 export const failuresBefore = (step: Step): readonly Step[] =>
   withAncestors(step).flatMap(each => (each.parent?.otherwise.includes(each) ? each.parent : []))
 
 const callersIn = (step: Step): readonly Step[] =>
   isGroup(step) ? step.steps.flatMap(member => [member, ...flatten(member.otherwise)].flatMap(callersIn)) : [step]
 
-/** The steps whose calls must fail, so that a request reaches this step and it fails too. */
+/** The steps whose calls must fail for a request to reach this step, and then to fail at it. */
 export const stepsToFail = (step: Step): readonly Step[] => [step, ...failuresBefore(step)].flatMap(callersIn)
 
 /** Whether a step of a request runs before another. The members of a `parallel` and a topic's apps have no order. */
 export const comesBefore = ({ path }: Step, { path: otherPath }: Step): boolean => {
-  const fork = path.findIndex((key, index) => key !== otherPath[index])
-  if (fork < 0) return path.length < otherPath.length
-  const [own, other] = [path[fork], otherPath[fork]]
-  return other === 'otherwise' || (typeof own === 'number' && own < Number(other) && path[fork - 1] !== 'parallel')
+  const depth = path.findIndex((key, index) => key !== otherPath[index])
+  if (depth < 0) return path.length < otherPath.length
+  const own = path[depth]
+  const other = otherPath[depth]
+  return other === 'otherwise' || (typeof own === 'number' && own < Number(other) && path[depth - 1] !== 'parallel')
 }
 
 /** The first step of a job, which stands for that job. */

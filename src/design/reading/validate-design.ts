@@ -7,13 +7,15 @@ import { hasNoPrimary, hasPrimaryAndReplicas, replicates, replicationOf } from '
 import { type DesignPlan, partsOfKind, stepsThat } from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
-import { isListStep, type ReadStep, type SaveStep, type Step, savesDuplicates, stockOf } from './steps.ts'
+import { isListStep, type ReadStep, type SaveStep, type Step, savesDuplicates, stockOf, stopsIfDone } from './steps.ts'
 import {
   allWrittenSteps,
   CALL_OPTIONS,
   databasesOf,
   innerStepsOf,
+  isInTransaction,
   type StepVerb,
+  usesOutbox,
   type WrittenAction,
   type WrittenStep,
   waitsForCommit,
@@ -23,6 +25,12 @@ type Kind = PartDefinition['kind']
 
 export const errorIf = (isWrong: unknown, path: DefinitionPath, message: string): readonly LabError[] =>
   isWrong ? [new LabError(path, message)] : []
+
+/** An error for each message that is there. Callers write `isWrong && 'message'`. */
+export const errorsAt = (
+  path: DefinitionPath,
+  messages: readonly (string | false | undefined)[],
+): readonly LabError[] => messages.flatMap(message => (message ? new LabError(path, message) : []))
 
 export const nameErrors = (
   what: string,
@@ -68,57 +76,44 @@ const targetsOf = (part: PartDefinition): readonly string[] => {
   return 'to' in part ? [part.to].flat() : []
 }
 
-const transactionErrors = (design: Design, transaction: WrittenStep): readonly LabError[] => {
-  const databases = databasesOf(design, transaction)
-  return [
-    ...errorIf(
-      databases.length === 0,
-      transaction.path,
-      'this transaction writes nothing; add a write, or take its steps out of it.',
-    ),
-    ...errorIf(
-      databases.length > 1,
-      transaction.path,
-      `a transaction covers one database, and this one writes to ${joinWithAnd(databases)}; move the others' steps out of it.`,
-    ),
-    ...innerStepsOf(transaction).flatMap(member => {
-      const option = waitsForCommit(member) && CALL_OPTIONS.find(word => word in member.definition)
-      return [
-        ...errorIf(
-          member.kind === 'group',
-          member.path,
-          `a transaction cannot hold a step "${member.verb}"; move it out.`,
-        ),
-        ...errorIf(option, member.path, `the commit carries this step; give "${option}" to the whole transaction.`),
-        ...errorIf(
-          'atomic' in member.definition && member.definition.atomic === false,
-          member.path,
-          'a write in a transaction is one operation; leave out "atomic", or move the step out.',
-        ),
-      ]
-    }),
-  ]
+const memberErrors = (member: WrittenStep): readonly LabError[] => {
+  const { kind, verb, path, definition } = member
+  const option = waitsForCommit(member) && CALL_OPTIONS.find(word => word in definition)
+  const writesBack = 'atomic' in definition && definition.atomic === false
+  return errorsAt(path, [
+    kind === 'group' && `a transaction cannot hold a step "${verb}"; move it out.`,
+    option && `the commit carries this step; give "${option}" to the whole transaction.`,
+    writesBack && 'a write in a transaction is one operation; leave out "atomic", or move the step out.',
+  ])
 }
 
-const jobErrors = (design: Design, { at, path, definition }: WrittenAction): readonly LabError[] => {
+const transactionErrors = (design: Design, transaction: WrittenStep): readonly LabError[] => {
+  const databases = databasesOf(design, transaction)
+  const own = errorsAt(transaction.path, [
+    databases.length === 0 && 'this transaction writes nothing; add a write, or take its steps out of it.',
+    databases.length > 1 &&
+      `a transaction covers one database, and this one writes to ${joinWithAnd(databases)}; move the others' steps out of it.`,
+  ])
+  return [...own, ...innerStepsOf(transaction).flatMap(memberErrors)]
+}
+
+const jobErrors = (design: Design, step: WrittenAction): readonly LabError[] => {
+  const { at, path, definition } = step
   const queue = lookup(design.parts, at)
   const consumers = queue ? targetsOf(queue) : []
   const named = Array.isArray(definition.steps) ? [] : Object.keys(definition.steps ?? {})
   const group = path.at(-2)
+  const handsOverInGroup = (group === 'parallel' || group === 'transaction') && definition.steps === undefined
   return [
     ...named.flatMap(app =>
       consumers.length > 0 ? nameErrors(`consumer of "${at}" called`, app, consumers, [...path, 'steps', app]) : [],
     ),
-    ...errorIf(
-      (group === 'parallel' || group === 'transaction') && definition.steps === undefined,
-      path,
-      `within "${group}", an "enqueue" cannot hand over the remaining steps; give it "steps".`,
-    ),
-    ...errorIf(
-      'outbox' in definition && definition.outbox && group !== 'transaction',
-      path,
-      'an outbox is written in a transaction; put this step into one, together with the write that it belongs to.',
-    ),
+    ...errorsAt(path, [
+      handsOverInGroup && `within "${group}", an "enqueue" cannot hand over the remaining steps; give it "steps".`,
+      usesOutbox(step) &&
+        !isInTransaction(path) &&
+        'an outbox is written in a transaction; put this step into one, together with the write that it belongs to.',
+    ]),
   ]
 }
 
@@ -161,7 +156,7 @@ const listErrors = (plan: DesignPlan, step: Step): readonly LabError[] => {
   )
 }
 
-/** A table has a unique constraint or lacks it, whoever writes to it. */
+/** A unique constraint belongs to the table, so all the steps that save a record there have to agree on it. */
 const recordErrors = (plan: DesignPlan, { name, target, unique, path }: SaveStep): readonly LabError[] =>
   errorIf(
     unique && stepsThat(plan, 'save', name).some(each => each.target === target && !each.unique),
@@ -169,7 +164,7 @@ const recordErrors = (plan: DesignPlan, { name, target, unique, path }: SaveStep
     `another step saves "${name}" in "${target.name}" with "unique: false"; give that to both or to neither.`,
   )
 
-/** A read that was generated for a transaction shares its path, and is exempt. */
+/** The reads that a transaction adds are exempt. They can be told by having the transaction's own path. */
 const readErrors = ({ primary, at, path, parent }: ReadStep): readonly LabError[] =>
   errorIf(
     primary && parent?.path !== path && !hasPrimaryAndReplicas(at) && replicationOf(at) !== 'single',
@@ -189,28 +184,18 @@ const featureNeedingOrder = (step: Step): string | null => {
 const optionErrors = (step: Step): readonly LabError[] => {
   const { action, target, path, name, undo } = step
   const feature = featureNeedingOrder(step)
-  return [
-    ...errorIf(
-      feature && replicates('leaderless', 'multi-primary')(target),
-      path,
+  const isUnordered = replicates('leaderless', 'multi-primary')(target)
+  const undoesWriteBack = isListStep(step) && undo !== null && !step.atomic && !hasNoPrimary(target)
+  const checksUnsavedRecord = action === 'read' && step.stopIfDone && !step.record
+  const stopsAtDuplicate = savesDuplicates(step) && stopsIfDone(step)
+  return errorsAt(path, [
+    isUnordered &&
+      feature !== null &&
       `${feature} needs a database that puts its writes in one order, which "${target.name}" does not; change its replication.`,
-    ),
-    ...errorIf(
-      isListStep(step) && undo !== null && !step.atomic && !hasNoPrimary(target),
-      path,
-      'only an atomic step can be undone; leave out "atomic" or "undo".',
-    ),
-    ...errorIf(
-      action === 'read' && step.stopIfDone && !step.record,
-      path,
-      `no step saves "${name}", so it is never there; add a step "save: ${name}".`,
-    ),
-    ...errorIf(
-      action === 'save' && !step.unique && step.stopIfDone,
-      path,
-      '"stopIfDone" on a save rests on a unique constraint; put it on a "read" before the save.',
-    ),
-  ]
+    undoesWriteBack && 'only an atomic step can be undone; leave out "atomic" or "undo".',
+    checksUnsavedRecord && `no step saves "${name}", so it is never there; add a step "save: ${name}".`,
+    stopsAtDuplicate && '"stopIfDone" on a save rests on a unique constraint; put it on a "read" before the save.',
+  ])
 }
 
 const databaseErrors = (plan: DesignPlan): readonly LabError[] =>

@@ -96,7 +96,7 @@ export const isWrite = ({ verb }: WrittenStep): boolean => WRITE_VERBS.includes(
 
 export const usesOutbox = ({ definition }: WrittenStep): boolean => 'outbox' in definition && definition.outbox === true
 
-/** For a member of a transaction. */
+/** Whether a member of a transaction takes effect only with the commit. */
 export const waitsForCommit = (step: WrittenStep): boolean => isWrite(step) || usesOutbox(step)
 
 /** The databases to which a transaction writes. A valid one has exactly one. */

@@ -10,9 +10,9 @@ import { type Step, savesDuplicates } from '../reading/steps.ts'
 import { authoritativeMachines } from './observations.ts'
 import { idsInCall } from './records.ts'
 import type { DesignRun } from './run-scenario.ts'
-import { answerOf, callsFor, hasWorked, type RequestTrace } from './spans.ts'
+import { answerOf, callsFor, hasStep, hasWorked, type RequestTrace } from './spans.ts'
 
-/** What is under one key: a record, or a provider's count of executions. */
+/** What a part stores under one key: a record, or a provider's count of executions. */
 interface Holding {
   readonly key: string
   readonly value: number
@@ -38,16 +38,14 @@ const holdingsIn = memoizeWeakly((run: DesignRun) => memoizeWeakly((part: Part) 
 type Counts = readonly (readonly [id: string, count: number])[]
 
 /**
- * A call to an app has happened once that app has finished it. With a key, a repeat is the same call, so it does not
- * bring back one that was undone, unless it has steps to run again.
+ * A call to an app counts once that app has finished it, and until it is undone. A repeat with the same key counts as
+ * the same call. It restores an undone call only if that call has steps, because the app runs those again.
  */
 const executionsOf = ({ plan }: DesignRun, { spans }: RequestTrace, step: Step): Counts => {
-  const undos = undosOf(plan, step)
+  const stepAndUndos = [step, ...undosOf(plan, step)]
   const finished = spans
-    .filter(
-      span =>
-        [step, ...undos].some(each => each === span.step) && span.to.part === step.target && answerOf(span) === 'ok',
-    )
+    .filter(hasStep)
+    .filter(span => stepAndUndos.includes(span.step) && span.to.part === step.target && answerOf(span) === 'ok')
     .sort((a, b) => (a.finished?.index ?? 0) - (b.finished?.index ?? 0))
   return [...groupBy(finished, span => idsInCall(span)[0] ?? '')].map(([id, calls]) => {
     const deciding = step.steps.length > 0 ? calls.slice(-1) : calls
@@ -83,7 +81,7 @@ export const countHeld = (run: DesignRun, trace: RequestTrace, steps: readonly S
   return sum([...groupBy(counts, ([id]) => id).values()].map(copies => Math.max(...copies.map(([, count]) => count))))
 }
 
-/** Whether a step was taken back for good. A repeat restores a write, but not a call whose key is known. */
+/** Whether a step is still undone in the end. A repeat restores a write, but a callee ignores a key that it knows. */
 export const staysUndone = (run: DesignRun, trace: RequestTrace, step: Step): boolean => {
   if (!wasUndone(run, trace, step)) return false
   const finishedIndexesOf = (each: Step): readonly number[] =>

@@ -1,6 +1,8 @@
 // What a run shows about its machines.
 import type { Machine, MachineGroup, Part } from '../reading/parts.ts'
 import { hasNoPrimary, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
+import { findStep } from '../reading/plan.ts'
+import type { Step } from '../reading/steps.ts'
 import type { DesignRecording } from './recorder.ts'
 import type { DesignRun } from './run-scenario.ts'
 import type { RequestTrace, Span, StatusChange } from './spans.ts'
@@ -10,7 +12,7 @@ export interface Period {
   readonly toUs: number
 }
 
-/** The latest crash or freeze that kept a machine out at any time in a period. */
+/** The latest crash or freeze of a machine that overlaps the period. */
 export const outageOf = (
   run: DesignRecording,
   machine: Machine,
@@ -69,3 +71,10 @@ export const tracesOf = ({ traces }: DesignRecording, request: string): readonly
 
 export const spansToPart = ({ spansTo }: DesignRecording, { machines }: MachineGroup): readonly Span[] =>
   machines.flatMap(machine => spansTo.get(machine) ?? [])
+
+/** The steps that a request's notes with these texts are about. */
+export const notedSteps = (
+  { plan }: DesignRun,
+  { notes }: RequestTrace,
+  ...texts: readonly string[]
+): readonly Step[] => notes.flatMap(({ text, data }) => (texts.includes(text) ? (findStep(plan, data.step) ?? []) : []))

@@ -70,7 +70,7 @@ export class Recorder implements DesignRecording {
   readonly peerMessages: PeerMessage[] = []
   readonly cutPeerMessages: PeerMessage[] = []
   readonly cuts: LinkCut[] = []
-  /** The `isCounted` of the next request. */
+  /** Whether the next request will count in the shares. */
   isCounting = true
   /** When a message was last sent on behalf of a request. */
   lastTrafficUs = 0
@@ -78,11 +78,13 @@ export class Recorder implements DesignRecording {
   lastProgressUs = 0
   readonly #plan: DesignPlan
   readonly #requestOf: (request: ClientRequest) => Request | undefined
-  /** By cache and key: the query that last filled the entry, and the one that was last sent for it. */
+  /** By cache and key: the query that last filled the entry. */
   readonly #fills = new Map<string, Span>()
+  /** By cache and key: the query that was last sent for the entry. */
   readonly #misses = new Map<string, Span>()
-  /** The span whose request or answer the current event handles, and that of the event before in the same instant. */
+  /** The span whose request or answer the current event handles. */
   #handling: Span | null = null
+  /** The same for the previous event, if that was in the same instant. */
   #handledBefore: Span | null = null
   #lastEventUs = 0
 
@@ -174,9 +176,13 @@ export class Recorder implements DesignRecording {
     if (open) open.timedOut = stamp
   }
 
-  #spanOf({ id, info }: MessageRecord): Span | undefined {
-    const spans = info.op === undefined ? undefined : this.traces.get(info.op)?.spans
-    return spans?.findLast(span => span.message === id || span.answer?.message === id)
+  #traceOf({ info: { op } }: MessageRecord): RequestTrace | undefined {
+    return op === undefined ? undefined : this.traces.get(op)
+  }
+
+  #spanOf(message: MessageRecord): Span | undefined {
+    const { id } = message
+    return this.#traceOf(message)?.spans.findLast(span => span.message === id || span.answer?.message === id)
   }
 
   #receive({ atUs, index, effects }: TraceEvent, message: MessageRecord, how: 'deliver' | 'arrive'): void {
@@ -193,7 +199,7 @@ export class Recorder implements DesignRecording {
 
   #send(event: TraceEvent, message: MessageRecord): void {
     const content = contentOf(message)
-    const trace = message.info.op === undefined ? undefined : this.traces.get(message.info.op)
+    const trace = this.#traceOf(message)
     const [from, to] = [this.#plan.machines.get(message.from), this.#plan.machines.get(message.to)]
     if (from === undefined || to === undefined) return
     const stamp = stampOf(event)
@@ -207,7 +213,7 @@ export class Recorder implements DesignRecording {
     else if (content !== undefined) this.#answer(stamp, trace, message, content)
   }
 
-  /** An app names the parent of its call. Any other machine passes on the call or the answer that it is handling. */
+  /** The call that the sender is serving. An app's message names it, and for other machines it has to be inferred. */
   #parentOf({ spans }: RequestTrace, content: Sending, from: Machine): Span | null {
     if (content.t === 'deliver') {
       const enqueues = spans.filter(
@@ -220,10 +226,8 @@ export class Recorder implements DesignRecording {
     if (from.part.kind === 'app') return this.#spanWithCallId(spans, from, content.parent) ?? null
     if (from.part.kind === 'relay') {
       const commit = findStep(this.#plan, content.step)?.parent
-      return (
-        spans.findLast(({ step, call, started }) => step === commit && call.parent === content.parent && started) ??
-        null
-      )
+      const commits = spans.filter(({ step, call }) => step === commit && call.parent === content.parent)
+      return commits.findLast(({ started }) => started) ?? null
     }
     const handling = this.#handling
     return handling?.to === from ? handling : (handling?.parent ?? null)
@@ -270,14 +274,8 @@ export class Recorder implements DesignRecording {
 
   #answer(sent: Stamp, { spans }: RequestTrace, { id, from, to }: MessageRecord, content: Answering): void {
     const [attempt, job] = content.t === 'ack' ? [content.delivery, content.id] : [content.attempt, undefined]
-    const span = spans.findLast(
-      each =>
-        each.call.attempt === attempt &&
-        each.call.id === job &&
-        !each.answer &&
-        each.to.id === from &&
-        each.from.id === to,
-    )
+    const matches = ({ call }: Span): boolean => call.attempt === attempt && call.id === job
+    const span = spans.findLast(each => matches(each) && !each.answer && each.to.id === from && each.from.id === to)
     if (span === undefined) return
     span.answer = { message: id, sent, result: content.t === 'ack' ? ACKNOWLEDGED : content.result }
     span.finished ??= sent
@@ -300,8 +298,8 @@ export class Recorder implements DesignRecording {
     if (span) span.loss ??= { atUs, index, reason, leg: span.message === message.id ? 'request' : 'answer' }
     else if (from && to && from.part === to.part) {
       if (reason === 'cut') this.cutPeerMessages.push({ atUs, from, to })
-      if (message.info.op && message.info.purpose === 'replicate')
-        this.traces.get(message.info.op)?.copies.push({ atUs, index, from, to, isLost: true })
+      if (message.info.purpose === 'replicate')
+        this.#traceOf(message)?.copies.push({ atUs, index, from, to, isLost: true })
     }
   }
 

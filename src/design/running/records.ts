@@ -15,7 +15,7 @@ export const idsInCall = ({ call }: Pick<Span, 'call'>): readonly string[] => {
   return keys.flatMap(key => idInKey(key) ?? [])
 }
 
-/** Each time that a machine stored what a request wrote in one step. */
+/** One note for each time that a machine stored what the request wrote in this step. */
 export const copiesOf = (trace: RequestTrace, { name, target }: Pick<Step, 'name' | 'target'>): readonly SpanNote[] =>
   trace.notes.filter(
     ({ text, machine, data }) => text === NOTE_TEXTS.applied && machine.part === target && nameInKey(data.key) === name,

@@ -14,7 +14,7 @@ const recordIdOf = (trace: RequestTrace, name: string): string | undefined => {
   return (saves.length > 0 ? saves : trace.spans).flatMap(idsInCall).at(-1)
 }
 
-/** A request that reads a record which it does not save itself asks for the newest that was confirmed by `byUs`. */
+/** The input of a new request. If it reads other requests' records, it names the newest confirmed by `byUs`. */
 export const inputOf = ({ traces }: DesignRecording, request: Request, value: number | null, byUs: number): Json => {
   const wanted = request.allSteps.filter(step => readsRecord(step) && savesOf(request, step.name).length === 0)
   if (wanted.length === 0) return value

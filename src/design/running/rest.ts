@@ -27,7 +27,7 @@ const HEARTBEATS_TO_CATCH_UP = 6
 /** Five rounds of anti-entropy. */
 const GOSSIP_MS = 5000
 const CHECKS_TO_SETTLE = 3
-/** Health checks that are rarer than this cost little, and are not skipped. */
+/** Health checks at longer intervals than this are cheap to simulate, so they are never skipped. */
 const MAX_SKIPPED_CHECK_MS = 2000
 /** How often a job may fail after the last sign of progress before it counts as one that never finishes. */
 const ROUNDS_TO_STALL = 3
@@ -51,7 +51,7 @@ const longestRoundMsOf = (plan: DesignPlan): number =>
     ),
   )
 
-/** Servers work on after their customer has given up, and a slowed one even after its caller has. */
+/** The longest that work for a request can go on. Servers do not stop when their customer or caller gives up. */
 const longestRequestMsOf = (plan: DesignPlan): number => {
   const requestsMs = [...plan.requests.values()].map(
     ({ clients, entry, steps }) => patienceMsOf(clients) + longestWorkMsOf(entry, steps),

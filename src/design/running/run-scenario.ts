@@ -17,7 +17,7 @@ import {
 import type { SimAction, SimSpec } from '#/engine/sim/spec.ts'
 import { postponeTimers } from '#/engine/sim/timers.ts'
 import type { World } from '#/engine/sim/world.ts'
-import { openingMsOf, specOf } from '../compiling/compile-plan.ts'
+import { openingMsOf, openingUsOf, specOf } from '../compiling/compile-plan.ts'
 import { cuesOfDay } from '../faults/day-cues.ts'
 import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
 import type { Cue, Scenario, ScenarioAct } from '../faults/scenario.ts'
@@ -58,7 +58,7 @@ const EVENTS_PER_SLICE = 128
 /** The shortest time between two checks of whether the run is over. */
 const REST_CHECK_US = 250_000
 
-/** The days with a fault are alike until it begins, so that stretch is simulated once for each seed. */
+/** The time before a day's fault. It is the same on all such days, so it is simulated only once for each seed. */
 interface Prelude {
   readonly world: World
   readonly events: readonly TraceEvent[]
@@ -82,7 +82,7 @@ class Driver {
   readonly #timed: TimedCue[] = []
   #watching: Cue[] = []
   readonly #atRest: Cue[] = []
-  /** Until when requests may go on if the system has not recovered. */
+  /** The latest time to which the traffic is extended while the system has not recovered. */
   readonly #recoveryEndUs: number
   /** During a long fault, quiet stretches can be skipped from this long after the last cue. */
   readonly #steadyUs: number
@@ -158,12 +158,8 @@ class Driver {
     // Each write has a higher number than those before it.
     const request = requestOf(this.#plan, act.request)
     const isRead = isReadOnly(request)
-    const input = inputOf(
-      this.recorder,
-      request,
-      isRead ? null : ++this.#writes,
-      this.world.nowUs - msToUs(act.recordAgeMs ?? 0),
-    )
+    const byUs = this.world.nowUs - msToUs(act.recordAgeMs ?? 0)
+    const input = inputOf(this.recorder, request, isRead ? null : ++this.#writes, byUs)
     return { act: 'request', node: act.client, request: { kind: isRead ? 'read' : 'write', key: act.request, input } }
   }
 
@@ -188,8 +184,8 @@ class Driver {
     const { traffic, recorder } = this
     if (this.#nextCheckUs < traffic.endUs || traffic.endUs >= this.#recoveryEndUs || this.world.nowUs > traffic.endUs)
       return
-    // The latest requests may only be on their way. And what failed before the fault has nothing to recover from.
-    const wasHealthy = isHealthy(recorder.traces.values(), msToUs(openingMsOf(this.#plan)) + RECOVERY_WINDOW_US / 2)
+    // A system that failed even before the fault cannot recover. The latest requests are left out as still under way.
+    const wasHealthy = isHealthy(recorder.traces.values(), openingUsOf(this.#plan) + RECOVERY_WINDOW_US / 2)
     if (wasHealthy && !isHealthy(recorder.traces.values(), traffic.endUs - RECOVERY_WINDOW_US / 2))
       traffic.endUs += RECOVERY_WINDOW_US
   }

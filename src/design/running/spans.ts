@@ -76,7 +76,7 @@ export interface RequestTrace {
   /** With the outcome that it had when the run ended. */
   readonly op: Operation
   readonly request: Request
-  /** False for a request that serves only the promises, or shows whether the system recovers. */
+  /** False for a request that only tests a promise, or shows whether the system recovers. */
   readonly isCounted: boolean
   readonly sent: Stamp
   /** Its client got an answer or gave up. */
@@ -85,7 +85,7 @@ export interface RequestTrace {
   wasAbandoned: boolean
   /** In the order in which they were sent. */
   readonly spans: Span[]
-  /** Those of all its spans, and those of replicas. */
+  /** The notes of all its spans, and those that replicas made about it. */
   readonly notes: SpanNote[]
   readonly copies: Copy[]
 }
@@ -94,7 +94,7 @@ export interface StatusChange extends Stamp {
   readonly machine: Machine
   readonly status: NodeStatus
   readonly hasLostDisk: boolean
-  /** For a crash: the job that the machine had taken in that very instant. */
+  /** If the machine crashed in the instant in which it took a job, the request of that job. */
   readonly job: RequestTrace | null
 }
 
@@ -152,7 +152,7 @@ export const noteOf = ({ notes }: Pick<Span, 'notes'>, text: string): SpanNote |
 export const notesOf = ({ notes }: Pick<Span, 'notes'>, text: string): readonly SpanNote[] =>
   notes.filter(note => note.text === text)
 
-/** Whether an OK reached an app server while the step still counted, even if that was after a timeout. */
+/** Whether an OK reached the app server before it gave the step up. That can be after this try's timeout. */
 export const wasAccepted = (span: Span): boolean =>
   outcomeOf(span) === 'ok' &&
   !span.parent?.notes.some(

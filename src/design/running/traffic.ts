@@ -3,9 +3,9 @@
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { startWorkloads } from '#/engine/lab/run/workloads.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingUsOf } from '../compiling/compile-plan.ts'
 import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
-import type { ScenarioAct } from '../faults/scenario.ts'
+import type { ScenarioAct, SendAct } from '../faults/scenario.ts'
 import { type Day, derivedFaultOf, isAimed, isDerived } from '../reading/demands.ts'
 import { idsOf } from '../reading/parts.ts'
 import { type DesignPlan, requestOf } from '../reading/plan.ts'
@@ -27,14 +27,14 @@ export const ratesOf = (plan: DesignPlan, { perS = {} }: Pick<Day, 'perS'>): { r
 
 /** One client that sends one kind of request. */
 interface Source {
-  readonly send: Extract<ScenarioAct, { act: 'send' }>
+  readonly send: SendAct
   readonly intervalUs: number
   nextUs: number
 }
 
 const sourcesOf = (plan: DesignPlan, day: Day, seed: number, request: string, perS: number): readonly Source[] => {
   if (perS === 0) return []
-  const startUs = msToUs(openingMsOf(plan))
+  const startUs = openingUsOf(plan)
   const clients = idsOf(requestOf(plan, request).clients)
   const ratePerS = perS / clients.length
   const workload = {
@@ -67,7 +67,7 @@ export class Traffic {
   #next: Source | undefined
 
   constructor(plan: DesignPlan, day: Day, seed: number) {
-    const startUs = msToUs(openingMsOf(plan))
+    const startUs = openingUsOf(plan)
     const gap = derivedFaultOf(day)?.gap
     this.endUs = startUs + msToUs(day.lastsMs)
     this.#countedUntilUs = this.endUs

@@ -6,7 +6,7 @@ import {
   costOf,
   designOf,
   idleChoicesOf,
-  liftedSayingsOf,
+  liftedPromiseTextsOf,
 } from '#/design/briefs/brief.ts'
 import { formatChoices, parseChoices } from '#/design/briefs/choices.ts'
 import { dueDrawbacksOf } from '#/design/briefs/drawbacks.ts'
@@ -101,8 +101,8 @@ it('the drawback of a value that the learner has left alone waits for the last r
 })
 
 it('a promise ends with the round that `until` names', () => {
-  expect(liftedSayingsOf(challengeOf(brief, 1))).toEqual([])
-  expect(liftedSayingsOf(lastRound)).toEqual(['An order is paid and saved before it is confirmed.'])
+  expect(liftedPromiseTextsOf(challengeOf(brief, 1))).toEqual([])
+  expect(liftedPromiseTextsOf(lastRound)).toEqual(['An order is paid and saved before it is confirmed.'])
 })
 
 it.each([

@@ -8,9 +8,9 @@ import {
   costOf,
   isOpen,
   knownDesignsOf,
-  liftedSayingsOf,
+  liftedPromiseTextsOf,
   offeredDecisions,
-  sayingsOf,
+  promiseTextsOf,
 } from '#/design/briefs/brief.ts'
 import type { Brief } from '#/design/briefs/brief-schema.ts'
 import { type Choices, formatChoices } from '#/design/briefs/choices.ts'
@@ -132,8 +132,8 @@ const renderHandout = ({ brief, challenges, command }: BriefWorkshop, format: Sh
     const days = challenge.days.slice(challenge.days.length - challenge.round.days.length)
     const demands = [
       ...days.map(day => `Day "${day.title}": ${describeDay(brief.design, day)}`),
-      ...liftedSayingsOf(challenge).map(says => `No longer promised: ${says}`),
-      ...sayingsOf(promises).map(says => `Promise: ${says}`),
+      ...liftedPromiseTextsOf(challenge).map(says => `No longer promised: ${says}`),
+      ...promiseTextsOf(promises).map(says => `Promise: ${says}`),
       ...(aimed.length > 0 ? [describeAimedFaults(aimed)] : []),
     ]
     const blanks = ['We expect to fail on', 'What failed, and why', 'Our design costs', 'What it gives up']

@@ -4,7 +4,7 @@ import { applyChanges } from '#/design/changing/apply-changes.ts'
 import { resolveParts } from '#/design/reading/resolve-parts.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import type { Design, PartDefinition } from '#/design/reading/schema.ts'
-import { designErrorsOf, errorIf, nameErrors, throwFirst } from '#/design/reading/validate-design.ts'
+import { designErrorsOf, errorIf, errorsAt, nameErrors, throwFirst } from '#/design/reading/validate-design.ts'
 import { actionsIn, allWrittenSteps } from '#/design/reading/written-steps.ts'
 import { LabError } from '#/engine/lab/definition/lab-error.ts'
 import type { Brief, Decision } from '../brief-schema.ts'
@@ -32,18 +32,13 @@ const validate = (design: Design, offer: BriefOffer): void => {
     ...steps.flatMap((step, index) => {
       const { kind, definition, verb, path } = step
       const id = stepIdOf(step)
-      return [
-        ...errorIf(
-          kind === 'group' || definition.otherwise || (verb === 'enqueue' && !definition.steps),
-          ['design', ...path],
+      const filePath = ['design', ...path]
+      return errorsAt(filePath, [
+        (kind === 'group' || definition.otherwise || (verb === 'enqueue' && !definition.steps)) &&
           'an open brief has plain lists of steps; leave out "parallel", "transaction" and "otherwise", and give each "enqueue" its "steps".',
-        ),
-        ...errorIf(
-          stepIds.indexOf(id) < index || [...parts, ...added].includes(id),
-          ['design', ...path],
+        (stepIds.indexOf(id) < index || [...parts, ...added].includes(id)) &&
           `another step or a part goes by "${id}" too, so their decisions would have one name; rename one of them.`,
-        ),
-      ]
+      ])
     }),
     ...parts.flatMap(name =>
       errorIf(added.includes(name), ['design', 'parts', name], `a change adds a part "${name}"; rename this one.`),

@@ -34,8 +34,9 @@ export interface OpenDesign {
 const changesOf = (chosen: readonly ChosenChange[]): readonly DesignChange[] => chosen.flatMap(({ changes }) => changes)
 
 /**
- * First the settings of steps, because a transaction may take them over. Then the steps that become jobs, in the order
- * in which they run, so that "the rest" includes the later jobs. Parts come last, because a job may have added them.
+ * The order in which changes are applied. The settings of steps come first, because a transaction may take them over.
+ * Then steps become jobs, in the order in which they run, so that "the rest" includes the later jobs. Parts come last,
+ * because a job may have added them.
  */
 const inOrder = (original: Design, chosen: readonly ChosenChange[]): readonly ChosenChange[] => {
   const moved = applyChanges(original, changesOf(chosen.filter(({ row }) => row.kind === 'move')))

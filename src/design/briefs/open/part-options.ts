@@ -64,7 +64,7 @@ const databaseOptions = (part: Database, definition: PartDefinition, offer: Brie
   const { reads } = part
   if (!REPLICATIONS.some(({ id }) => id === replication) || reads === 'nearest')
     return refuseAll('The board cannot change a database of this kind.')
-  // Raft has only a limit on messages.
+  // With Raft, a capacity can only be given in messages.
   const raftCapacity = queriesPerS === undefined ? {} : { queriesPerS: null, messagesPerS: queriesPerS }
   return {
     machines: machinesOf(

@@ -4,13 +4,13 @@ import { deriveDays } from '#/design/faults/derived-days.ts'
 import { CONFIRMED, type DataPromise } from '#/design/reading/demands.ts'
 import { limitErrorsOf } from '#/design/reading/limits.ts'
 import type { DesignPlan } from '#/design/reading/plan.ts'
-import { readsOf, writesOf } from '#/design/reading/promised-steps.ts'
+import { readsAndWritesOf } from '#/design/reading/promised-steps.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import { promiseErrorsOf } from '#/design/reading/validate-demands.ts'
-import { designErrorsOf, errorIf, nameErrors, referenceErrorsOf } from '#/design/reading/validate-design.ts'
+import { designErrorsOf, errorIf, errorsAt, nameErrors, referenceErrorsOf } from '#/design/reading/validate-design.ts'
 import { allWrittenSteps } from '#/design/reading/written-steps.ts'
 import { fieldsOf } from '#/engine/kernel/fields-of.ts'
-import type { LabError } from '#/engine/lab/definition/lab-error.ts'
+import { LabError } from '#/engine/lab/definition/lab-error.ts'
 import type { OwnDesignFile } from './own-design-schema.ts'
 import type { FileShape } from './read-shape.ts'
 
@@ -23,13 +23,9 @@ const placeErrorsOf = ({ design, parts, places }: DesignPlan): readonly LabError
     const remedy = kind === 'app' || kind === 'database' ? 'raise "count"' : 'give each place a part of its own'
     return errorIf(emptyPlace, ['parts', name, 'in'], `"${name}" has no machine left for ${emptyPlace}; ${remedy}.`)
   }),
-  ...Object.keys(design.distances ?? {}).flatMap(pair =>
-    errorIf(
-      new Set(pair.split('|')).size === 1,
-      ['distances', pair],
-      'this is the same place twice; name two different ones.',
-    ),
-  ),
+  ...Object.keys(design.distances ?? {})
+    .filter(pair => new Set(pair.split('|')).size === 1)
+    .map(pair => new LabError(['distances', pair], 'this is the same place twice; name two different ones.')),
 ]
 
 const ownPromiseErrorsOf = (
@@ -40,22 +36,15 @@ const ownPromiseErrorsOf = (
   promises.flatMap((promise, index) => {
     const path = ['promises', index]
     const errors = promiseErrorsOf(plan, promise, path)
-    const isWritten =
-      errors.length > 0 ||
-      !('freshMs' in promise) ||
-      readsOf(plan, promise).some(read => writesOf(plan, read).length > 0)
+    const isRepeated = promises.findIndex(({ says }) => says === promise.says) < index
+    const isNeverWritten = errors.length === 0 && 'freshMs' in promise && readsAndWritesOf(plan, promise).length === 0
     return [
       ...errors,
-      ...errorIf(
-        promises.findIndex(({ says }) => says === promise.says) < index,
-        path,
-        'an earlier promise says the same; reword one of them.',
-      ),
-      ...errorIf(
-        !isWritten,
-        path,
-        `nothing writes what "${promise.request}" reads, so it is never out of date; add a request that does.`,
-      ),
+      ...errorsAt(path, [
+        isRepeated && 'an earlier promise says the same; reword one of them.',
+        isNeverWritten &&
+          `nothing writes what "${promise.request}" reads, so it is never out of date; add a request that does.`,
+      ]),
       ...(promise.accepted ?? []).flatMap((day, at) => nameErrors('day', day, days, [...path, 'accepted', at])),
     ]
   })
@@ -100,7 +89,7 @@ const fitErrorsOf = ({ file, isWhole }: FileShape): readonly LabError[] => {
   ]
 }
 
-/** Leaves out further errors at the place of a mistake, because they may come from its placeholder. */
+/** Where the schema has found a mistake, later errors are left out, because its placeholder may have caused them. */
 export const errorsOfFile = (shape: FileShape): readonly LabError[] => {
   const isAtMistake = ({ path }: LabError): boolean =>
     shape.errors.some(error => path.every((key, index) => key === (error.path[index] ?? key)))

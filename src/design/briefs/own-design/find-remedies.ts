@@ -50,7 +50,7 @@ export type Remedy =
   | { readonly outcome: 'shared'; readonly finding: number; readonly remaining: RemainingHarm }
   | { readonly outcome: 'none'; readonly tried: readonly Pick<RemedyTrial, 'says' | 'damage'>[] }
 
-/** An accepted day demands nothing, but its owner still wants to hear that a change makes it fail. */
+/** Accepted days count too, because the design's owner still wants to hear that a change makes one worse. */
 const sideEffectsOf = ({ own, days }: FinishedReview, trial: RemedyTrial): readonly SideEffect[] => {
   const harmsOn = ({ id, result: { examples, shares } }: ReviewedDay): readonly SideEffect[] => [
     ...examples.map(({ promise, request }) => ({ day: id, promise, request })),
@@ -134,7 +134,7 @@ function* shortlistFor(
   const related = [...adopted].flatMap(([trial, index]) =>
     sameTopicAs(search.findings[index]!).some(other => isRelated(finding, other)) ? trial : [],
   )
-  // The key from another remedy would make an early redelivery harmless, but leave the timeout too short.
+  // An early redelivery gets its own remedy. Another's idempotency key would hide it, and leave the timeout too short.
   const preferred = finding.example.mechanism === 'early-redelivery' ? [] : related
   return [...new Set([...preferred, ...joint, ...suited, ...adopted.keys()])]
 }
@@ -143,7 +143,7 @@ const adopt = (review: FinishedReview, adopted: Adopted, trial: RemedyTrial, fin
   const [owner, remaining] = [adopted.get(trial), remainingHarmOf(review, trial, finding)]
   if (owner !== undefined) return { outcome: 'shared', finding: owner, remaining }
   adopted.set(trial, review.findings.indexOf(finding))
-  const { days, unstruck, damage, ...patch } = trial
+  const { days, requestsToStrike, damage, ...patch } = trial
   const cure = { ...patch, sideEffects: sideEffectsOf(review, trial), bounds: newBoundsOf(review, trial) }
   return { outcome: 'found', remaining, cure }
 }

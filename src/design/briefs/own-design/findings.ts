@@ -58,31 +58,31 @@ const rankOf = ({ kind, days }: DesignFinding): number => {
   return ids.includes(PEAK_DAY_ID) ? 2 : 3
 }
 
-interface Sighting {
+interface Occurrence {
   readonly example: Example
   readonly day: ReviewedDay
 }
 
 /** The kinds of request that missed their share on that day, mainly for the example's cause. */
-const requestsLeftShort = ({ example, day }: Sighting): readonly string[] =>
+const requestsLeftShort = ({ example, day }: Occurrence): readonly string[] =>
   day.result.shares
     .filter(
       ({ passes, causes: [main] }) => !passes && main?.mechanism === example.mechanism && main.part === example.part,
     )
     .map(({ request }) => request)
 
-const findingOf = (own: OwnDesign, key: string, sightings: readonly Sighting[]): DesignFinding => {
-  const lengthOf = ({ example }: Sighting): number => example.story.moments.length
-  const shortest = sightings.reduce((best, next) => (lengthOf(next) < lengthOf(best) ? next : best))
-  const { example, day } = sightings.find(each => each.day.id === CALM_DAY_ID) ?? shortest
-  const examples = sightings.map(each => each.example)
-  const leftShort = example.promise ? [] : sightings.flatMap(requestsLeftShort)
+const findingOf = (own: OwnDesign, key: string, occurrences: readonly Occurrence[]): DesignFinding => {
+  const lengthOf = ({ example }: Occurrence): number => example.story.moments.length
+  const shortest = occurrences.reduce((best, next) => (lengthOf(next) < lengthOf(best) ? next : best))
+  const { example, day } = occurrences.find(each => each.day.id === CALM_DAY_ID) ?? shortest
+  const examples = occurrences.map(each => each.example)
+  const leftShort = example.promise ? [] : occurrences.flatMap(requestsLeftShort)
   return {
     key,
     kind: kindOf(own, example),
     promises: own.promises.filter(promise => examples.some(each => each.promise === promise)),
     requests: [...new Set([...examples.map(({ request }) => request), ...leftShort])],
-    days: [...new Set(sightings.map(each => each.day))],
+    days: [...new Set(occurrences.map(each => each.day))],
     examples,
     example,
     replayed: day,
@@ -91,8 +91,8 @@ const findingOf = (own: OwnDesign, key: string, sightings: readonly Sighting[]):
 
 /** The worst first. */
 export const findingsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly DesignFinding[] => {
-  const sightings = days.flatMap(day => day.result.examples.map(example => ({ example, day })))
-  return [...groupBy(sightings, ({ example }) => keyOfFinding(own, example))]
+  const occurrences = days.flatMap(day => day.result.examples.map(example => ({ example, day })))
+  return [...groupBy(occurrences, ({ example }) => keyOfFinding(own, example))]
     .map(([key, group]) => findingOf(own, key, group))
     .sort((a, b) => rankOf(a) - rankOf(b) || b.days.length - a.days.length)
 }

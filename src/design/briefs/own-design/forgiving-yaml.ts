@@ -24,10 +24,10 @@ const HASH_IN_TEXT = new RegExp(
 const withHashes = (text: string): string => text.replaceAll(HASH, '#')
 
 /** Converts strings such as `yes`, `2s` and `99 %`. That is safe for numbers, because no name begins with a digit. */
-export const asMeant = (value: unknown, key = ''): unknown => {
-  if (Array.isArray(value)) return value.map(item => asMeant(item))
+export const convertLooseValues = (value: unknown, key = ''): unknown => {
+  if (Array.isArray(value)) return value.map(item => convertLooseValues(item))
   if (typeof value === 'object' && value !== null)
-    return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, asMeant(child, name)]))
+    return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, convertLooseValues(child, name)]))
   if (typeof value !== 'string') return value
   if (TEXT_KEYS.includes(key)) return withHashes(value)
   if (SWITCH_KEYS.includes(key) && /^(yes|no|true|false|on|off)$/i.test(value)) return /^(y|t|on)/i.test(value)
@@ -58,5 +58,5 @@ export const plainYamlOf = (text: string): string =>
 export const parseForgivingYaml = ({ file, text }: TextFile): YamlFile => {
   const yaml = parseYamlFile(file, plainYamlOf(text))
   requireDesign(yaml)
-  return { ...yaml, value: asMeant(yaml.value) }
+  return { ...yaml, value: convertLooseValues(yaml.value) }
 }

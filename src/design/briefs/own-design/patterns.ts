@@ -3,10 +3,10 @@ import type { Mechanism } from '#/design/explaining/mechanisms.ts'
 
 interface Pattern {
   readonly causes: readonly Mechanism[]
-  /** Follows "The usual pattern is". */
+  /** Completes the sentence "The usual pattern is ...". */
   readonly name: string
   readonly decision: string
-  /** By default, that of the cause. */
+  /** The lesson to recommend (default: that of the cause). */
   readonly lesson?: string
 }
 

@@ -9,7 +9,7 @@ import { lookup } from '#/engine/kernel/lookup.ts'
 import { formatSuggestion, isLikelyTypo, sortBySimilarity } from '#/engine/kernel/suggestion.ts'
 import { type DefinitionPath, LabError } from '#/engine/lab/definition/lab-error.ts'
 import { describeIssue, knownKeysOf } from '#/files/yaml-file.ts'
-import { asMeant } from './forgiving-yaml.ts'
+import { convertLooseValues } from './forgiving-yaml.ts'
 import { type OwnDesignFile, ownDesignSchema } from './own-design-schema.ts'
 
 type Issue = z.core.$ZodIssue & { readonly knownKeys?: readonly string[] | undefined }
@@ -49,7 +49,7 @@ const suggest = (word: string, known: readonly string[]): string =>
 const RULES = ['once', 'every', 'freshMs', 'seesOwn', 'keeps', 'withinStock']
 const NAME_KEYS: readonly unknown[] = ['to', 'of', 'at', 'from', 'request', ...VERBS, ...RULES]
 
-/** It is not a valid name, so a file that has it does not count as whole. */
+/** The placeholder for a name. It is deliberately invalid, so that a file with it does not count as whole. */
 const NO_NAME = '?'
 /** For the keys that the schema requires. */
 const PLACEHOLDERS: Container = {
@@ -71,7 +71,7 @@ const optionsOf = (issue: Issue): readonly unknown[] | undefined =>
 const formKeysAt = (path: readonly PropertyKey[]): readonly string[] =>
   typeof path.at(-1) !== 'number' ? [] : path[0] === 'promises' ? RULES : VERBS
 
-/** An issue refers to its schema only during parsing. So `parse` notes the schema's keys, under the issue's `keys`. */
+/** The known keys for each issue about unknown ones. `parse` fills it, because a finished issue has no schema. */
 const knownKeysByUnknown = new WeakMap<readonly string[], readonly string[] | undefined>()
 
 /** Gives each unknown key an issue of its own, and replaces a union's issue by those of the form that was meant. */
@@ -131,7 +131,7 @@ const respell = (root: unknown, issue: Issue): boolean => {
   if (!meant || meant === unknown.word) return false
   if (issue.code === 'unrecognized_keys') {
     const container = valueAt(root, issue.path) as Container
-    container[meant] ??= asMeant(container[unknown.word], meant)
+    container[meant] ??= convertLooseValues(container[unknown.word], meant)
     delete container[unknown.word]
   } else (valueAt(root, issue.path.slice(0, -1)) as Container)[String(issue.path.at(-1))] = meant
   return true

@@ -46,7 +46,7 @@ export interface RemedyTrial extends ProposedPatch {
   readonly days: Map<string, ReviewedDay>
   readonly lostDisks: Set<string>
   /** The kinds of request that the change touches, and at which faults still have to be aimed. */
-  readonly unstruck: string[]
+  readonly requestsToStrike: string[]
   damage: Damage | null
 }
 
@@ -89,11 +89,14 @@ const trialOf = (own: OwnDesign, candidate: Candidate): RemedyTrial | null => {
     const { design, origins } = revise(written, candidate.changes)
     if (isSameJson(written as Json, design as Json) || designErrorsOf(design).length > 0) return null
     const [before, after] = [planOf(written), planOf(design)]
-    // A file may not accept a day that it no longer has.
+    // The change can remove days, and a file that still accepted one of those would be invalid.
     const titles = [...after.parts.keys(), ...deriveDays(after, peak).map(day => day.title)]
-    const tidied = <Owner extends { readonly accepted?: readonly string[] }>(owner: Owner): Owner =>
+    const withoutRemovedDays = <Owner extends { readonly accepted?: readonly string[] }>(owner: Owner): Owner =>
       owner.accepted ? { ...owner, accepted: owner.accepted.filter(day => titles.includes(day)) } : owner
-    const patched = own.patchedTo(tidied({ ...file, ...design, promises: own.promises.map(tidied) }), origins)
+    const patched = own.patchedTo(
+      withoutRemovedDays({ ...file, ...design, promises: own.promises.map(withoutRemovedDays) }),
+      origins,
+    )
     if (!isSameJson(patched.own.written as Json, design as Json)) return null
     const struck = struckRequestsOf(after, own.promises)
     return {
@@ -104,7 +107,7 @@ const trialOf = (own: OwnDesign, candidate: Candidate): RemedyTrial | null => {
       requirements: requirementsOfChange(before, after, candidate.repeats ?? []),
       lostDisks: new Set(),
       days: new Map(),
-      unstruck: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
+      requestsToStrike: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
       damage: staticDamageOf(before, after),
     }
   } catch (error) {
@@ -160,8 +163,8 @@ function* findingBehind(
 }
 
 /**
- * A new lapse is damage. The exception is a gap after the loss of a disk that did harm already: an outbox is lost with
- * its disk, and that is only its price.
+ * A new lapse rules a change out, unless it is a gap after the loss of a disk that did harm before the change too. An
+ * outbox, for example, is lost with its disk, and the review states that as a price.
  */
 function* noteNewLapses(search: RemedySearch, trial: RemedyTrial, lapses: Lapses, dayId?: string): Sliced<void> {
   const { own, days, knownLapses } = search
@@ -228,7 +231,7 @@ const hidesRepeat = ({ own }: FinishedReview, trial: RemedyTrial, { promises, re
 /** The aimed faults come early, because they are the likeliest to show harm. */
 export function* removesSafely(search: RemedySearch, trial: RemedyTrial, finding: DesignFinding): Sliced<boolean> {
   if (hidesRepeat(search, trial, finding) || !(yield* isGoneFromItsDays(search, trial, finding))) return false
-  for (const request of trial.unstruck.splice(0)) {
+  for (const request of trial.requestsToStrike.splice(0)) {
     const lapses: Lapses = new Map()
     if (!trial.damage) yield* noteAimedLapses(trial.own, request, lapses)
     yield* noteNewLapses(search, trial, lapses)

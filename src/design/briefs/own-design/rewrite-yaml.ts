@@ -7,7 +7,7 @@ import { isSameJson, type Json } from '#/engine/kernel/json.ts'
 import type { DefinitionPath as Path } from '#/engine/lab/definition/lab-error.ts'
 import { copyEntry, indentRest, insertEntry, isFlow, keysAt, removeEntry, replaceValue, unfold } from './yaml-edits.ts'
 
-/** The habits of a file, which new text follows. */
+/** The file's style of writing, which new text follows. */
 const styleOf = (text: string) => ({
   isJson: /^\s*\{\s*"/.test(text),
   hasUnits: /Ms:\s\d+ ?(s|min|h)\b/.test(text),
@@ -26,7 +26,7 @@ interface Original {
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-/** A step that was written with a dash keeps it, so whatever holds that step cannot be in brackets. */
+/** Whether a value contains a step that was written in block style. Such a step cannot be put inside brackets. */
 const needsBlock = (original: Original, value: unknown): boolean =>
   isObject(value) &&
   Object.values(value).some(child => {

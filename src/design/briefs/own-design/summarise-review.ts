@@ -16,7 +16,7 @@ import { findingsOf, servesTooFew, topicOf } from './findings.ts'
 import type { OwnDesign } from './own-design.ts'
 import { boundsOf, numberOf, type ReviewedDay, untestedPromisesOf } from './review-design.ts'
 
-/** Each follows "The design". */
+/** Each completes the sentence "The design ...". */
 const flawsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly string[] => {
   const broken = own.promises.filter(promise => days.some(day => day.broken.includes(promise)))
   const causes = new Set(findingsOf(own, days).flatMap(finding => (finding.kind === 'breach' ? topicOf(finding) : [])))
@@ -44,7 +44,7 @@ export const describeVerdict = (own: OwnDesign, days: readonly ReviewedDay[]): s
 }
 
 const LONG_WAIT_MS = FAULT_MS / 2
-/** A demand for a lower share is worth a caveat. */
+/** The review points it out if a file asks for a lower share than this to be served. */
 const LOW_PERCENT = 80
 
 /** Empty unless a client waited for long. */
@@ -110,7 +110,7 @@ const describeDeadLetters = (days: readonly ReviewedDay[]): string | false => {
 export const describeBounds = (own: OwnDesign, days: readonly ReviewedDay[]): readonly string[] =>
   boundsOf(days).map(bound => describeBound(own.design, bound, `Promise ${numberOf(own, bound.promise)}`))
 
-/** The omissions, and what counts as served although nobody would be pleased with it. */
+/** What a pass hides: what was never demanded, and the slow, degraded or refused requests that count as served. */
 export const caveatsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonly string[] => {
   const queued = days.flatMap(({ result }) => result.queued)
   const waitsMs = days

@@ -2,6 +2,7 @@
 
 import { type ExampleExplanation, explainExample } from '#/design/explaining/explain-day.ts'
 import { mechanismTextsOf } from '#/design/explaining/mechanisms.ts'
+import { lowerFirst } from '#/design/explaining/names.ts'
 import { leavesSomething } from '#/design/reading/effects.ts'
 import { type DesignPlan, partOf, requestOf } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
@@ -13,15 +14,7 @@ import { describeHarm, titleOf } from './describe-harm.ts'
 import type { Remedy } from './find-remedies.ts'
 import { type DesignFinding, topicOf } from './findings.ts'
 import type { OwnDesign } from './own-design.ts'
-import {
-  lowerFirst,
-  type ToldRemedy,
-  tellAlsoNeeded,
-  tellCure,
-  tellDecision,
-  tellShared,
-  withoutPatch,
-} from './tell-remedies.ts'
+import { type ToldRemedy, tellAlsoNeeded, tellCure, tellDecision, tellShared, withoutPatch } from './tell-remedies.ts'
 
 /** A finding at one part. */
 export interface ToldPart {
@@ -68,17 +61,18 @@ const helpFor = (plan: DesignPlan, { examples, example, requests }: DesignFindin
     ),
   )
   const crashes = examples.some(({ mechanism }) => mechanism === 'machine-down')
+  const onlyReads =
+    !flatten(callers).some(leavesSomething) && callers.every(step => step.action === 'read' || step.steps.length > 0)
+  const inFront = onlyReads
+    ? 'a cache, if the answer may be old'
+    : 'a queue, if neither the OK nor a later step depends on the result'
   const helps = [
     crashes && part.kind === 'app' && 'a second machine, against crashes',
     crashes && part.kind === 'database' && 'replicas with a failover, against crashes',
     crashes && part.kind === 'balancer' && 'a standby balancer',
     part.kind === 'cache' && 'a fallback to its database',
     part.kind === 'queue' && (hasWrite ? 'an outbox' : 'a replicated queue'),
-    !['cache', 'queue'].includes(part.kind) &&
-      callers.length > 0 &&
-      (!flatten(callers).some(leavesSomething) && callers.every(step => step.action === 'read' || step.steps.length > 0)
-        ? 'a cache, if the answer may be old'
-        : 'a queue, if neither the OK nor a later step depends on the result'),
+    part.kind !== 'cache' && part.kind !== 'queue' && callers.length > 0 && inFront,
   ]
   return helps.filter(Boolean).join('; ') || 'nothing within this system'
 }

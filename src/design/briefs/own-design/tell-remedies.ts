@@ -1,6 +1,7 @@
 // The remedy of a finding in words, or else what the design's owner has to decide.
 import { describeBeyond, formatBound, shortestBoundOf } from '#/design/explaining/describe-long-faults.ts'
 import { MECHANISMS, mechanismTextsOf } from '#/design/explaining/mechanisms.ts'
+import { lowerFirst } from '#/design/explaining/names.ts'
 import { CALM_DAY_ID } from '#/design/faults/derived-days.ts'
 import { describeFlaw } from '#/design/judging/lapses.ts'
 import type { DataPromise } from '#/design/reading/demands.ts'
@@ -16,15 +17,13 @@ import { PATTERNS } from './patterns.ts'
 import type { Damage } from './remedy-trial.ts'
 import { numberOf } from './review-design.ts'
 
-/** It is shown as the advice, the lines of the difference, and then the outcome. */
+/** Shown in this order: the advice, the lines of the difference, and the outcome. */
 export interface ToldRemedy {
   readonly advice: string
   readonly difference: readonly string[]
   readonly patch: string | null
   readonly outcome: string
 }
-
-export const lowerFirst = (text: string): string => text.replace(/^./, first => first.toLowerCase())
 
 /** The findings by topic. The review numbers these groups from 1. */
 type FindingGroups = readonly (readonly DesignFinding[])[]

@@ -1,6 +1,6 @@
 // A round's brief, which has only what is new, and the page with all that holds in it.
 
-import { designOf, liftedSayingsOf, sayingsOf } from '#/design/briefs/brief.ts'
+import { designOf, liftedPromiseTextsOf, promiseTextsOf } from '#/design/briefs/brief.ts'
 import { chosenValue, labelOfValue } from '#/design/briefs/choices.ts'
 import {
   describeAimedFaults,
@@ -64,10 +64,10 @@ export const drawBrief = (state: DesignState, context: ScreenContext): readonly 
     [
       ...labelled('budget', `$${round.budget}`),
       ...(index === 0 ? labelled(labelOfShares(state), `Serve ${describeShares(state)}.`) : []),
-      ...liftedSayingsOf(state.challenge).flatMap(says =>
+      ...liftedPromiseTextsOf(state.challenge).flatMap(says =>
         labelled('dropped', `You no longer have to keep this promise: ${says}`),
       ),
-      ...sayingsOf(round.promises).flatMap(says => labelled('promise', says)),
+      ...promiseTextsOf(round.promises).flatMap(says => labelled('promise', says)),
       ...(round.settles.length > 0
         ? labelled('now settled', `From now on, this is set for you: ${describeSettled(state, round.settles)}.`)
         : []),
@@ -105,7 +105,7 @@ export const drawFacts = (state: DesignState, context: ScreenContext): readonly 
         labelOfShares(state),
         `Serve ${describeShares(state)}. A request is served if it is answered before the client gives up${limits}. Each day is run ${SEEDS.length} times, and every run has to pass.`,
       ),
-      ...sayingsOf(promises).flatMap(says => labelled('promise', says)),
+      ...promiseTextsOf(promises).flatMap(says => labelled('promise', says)),
       ...optional('settled', describeSettled(state, settled)),
     ],
     [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { challengeOf, knownDesignsOf, liftedSayingsOf } from '#/design/briefs/brief.ts'
+import { challengeOf, knownDesignsOf, liftedPromiseTextsOf } from '#/design/briefs/brief.ts'
 import { formatChoices } from '#/design/briefs/choices.ts'
 import { HARD_CAUSES } from '#/incidents/hard/causes.ts'
 import { preventionBriefOf } from '#/incidents/hard/prevention.ts'
@@ -42,7 +42,7 @@ it.each(BRIEFS.map(brief => [brief.id, brief]))(
       const textsOf = ({ days, promises }) => [...days.map(({ about }) => about), ...promises.map(({ says }) => says)]
       for (const sentence of [round.demand, ...textsOf(round)]) expect(text).toContain(sentence)
       const earlier = index === 0 ? [] : [brief.about, ...brief.rounds.slice(0, index).flatMap(textsOf)]
-      const lifted = liftedSayingsOf(challengeOf(brief, index))
+      const lifted = liftedPromiseTextsOf(challengeOf(brief, index))
       for (const sentence of earlier) expect(text.includes(sentence), sentence).toBe(lifted.includes(sentence))
       const facts = textOf(
         withState(openTickets({ columns: 80, rows: 120 }), stateAtRound(brief, index, {})).press('tab'),

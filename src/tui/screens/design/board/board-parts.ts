@@ -1,5 +1,5 @@
 // What the boards of all briefs have: the diagram with its heading, and the week for a small terminal.
-import { type Challenge, designOf, isOpen, sayingsOf } from '#/design/briefs/brief.ts'
+import { type Challenge, designOf, isOpen, promiseTextsOf } from '#/design/briefs/brief.ts'
 import { formatChoices } from '#/design/briefs/choices.ts'
 import { describeDay, describeLoad, describePartInFull, describeSteps } from '#/design/explaining/describe-design.ts'
 import { plannedSystemOf } from '#/design/pictures/planned-system.ts'
@@ -75,7 +75,7 @@ export const drawAside = (
   const day = loadDayOf(state)
   const blocks = [
     wrap([...line(`${day.title}: `, 'accent'), ...line(describeDay(brief.design, day, false), 'dim')]),
-    ...sayingsOf(promises.toReversed()).map(says => after(line(`${context.theme.glyph.bullet} `, 'dim'), says)),
+    ...promiseTextsOf(promises.toReversed()).map(says => after(line(`${context.theme.glyph.bullet} `, 'dim'), says)),
   ]
   return takeBlocksThatFit(blocks, rows).flat()
 }
