@@ -101,7 +101,8 @@ export function* judgeLongFaults(
     open.push(...openBoundsOf(fault, trials))
   }
   const closed = [...shortest].flatMap(([key, trial]): Bound | [] => {
-    const [{ fault }, cause] = [trial, exampleIn(trial, key)]
+    const { fault } = trial
+    const cause = exampleIn(trial, key)
     return cause?.promise && fault.forMs > MAX_FAILING_MS
       ? { promise: cause.promise, holdsMs: fault.forMs - SECOND_MS, fault, cause }
       : []

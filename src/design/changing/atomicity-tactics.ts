@@ -96,7 +96,8 @@ const commitTogether = (problem: RemedyInput): Candidate => {
 
 /** Moves a marker behind the work that it stands for, so that an interrupted request does not look finished. */
 const recordLast: Tactic = problem => {
-  const [marker, steps] = [markerOf(problem), stepsOf(problem)]
+  const marker = markerOf(problem)
+  const steps = stepsOf(problem)
   if (marker === undefined) return null
   const wanted = wantedOf(problem).flatMap(withAncestors)
   const later = steps.filter(step => step.parent === marker.parent && comesBefore(marker, step))

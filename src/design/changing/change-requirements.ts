@@ -2,17 +2,8 @@
 import { joinWithAnd } from '#/engine/kernel/join-words.ts'
 import { hasPrimaryAndReplicas, type Part } from '../reading/parts.ts'
 import { type DesignPlan, requestOf } from '../reading/plan.ts'
-import {
-  flatten,
-  isCall,
-  isListStep,
-  type ReadStep,
-  type Step,
-  savesDuplicates,
-  sendsKey,
-  withAction,
-  withAncestors,
-} from '../reading/steps.ts'
+import type { ReadStep, Step } from '../reading/steps.ts'
+import { flatten, isCall, isListStep, savesDuplicates, sendsKey, withAction, withAncestors } from '../reading/steps.ts'
 import { readsReplica } from './compare-plans.ts'
 import { namesOf } from './tactic.ts'
 

@@ -1,16 +1,8 @@
 // Remedies for reads that are out of date.
 import { freshMsOf } from '../reading/demands.ts'
 import { hasPrimaryAndReplicas, ofKind } from '../reading/parts.ts'
-import {
-  type Candidate,
-  databasesOf,
-  onParts,
-  onSteps,
-  promisedReadsOf,
-  promisedWritesOf,
-  type RemedyInput,
-  type Tactics,
-} from './tactic.ts'
+import type { Candidate, RemedyInput, Tactics } from './tactic.ts'
+import { databasesOf, onParts, onSteps, promisedReadsOf, promisedWritesOf } from './tactic.ts'
 
 const shortTtl = ({ part, promises }: RemedyInput): Candidate => {
   const ttlMs = Math.floor(Math.min(...promises.map(freshMsOf)) / 2)

@@ -8,14 +8,8 @@ import { relayOptions } from '#/engine/protocols/queues/relay.ts'
 import { type DaySetup, isAimed } from '../reading/demands.ts'
 import type { App, Cache, Clients, Database, Machine, Part } from '../reading/parts.ts'
 import { countsReplication, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
-import {
-  type DesignPlan,
-  distanceMsOf,
-  longestDistanceMsOf,
-  partOf,
-  partsOfKind,
-  patienceMsOf,
-} from '../reading/plan.ts'
+import type { DesignPlan } from '../reading/plan.ts'
+import { distanceMsOf, longestDistanceMsOf, partOf, partsOfKind, patienceMsOf } from '../reading/plan.ts'
 import { callsOf } from '../reading/step-times.ts'
 import { appStepsOf, countNearest, nearestFirst, readsNearestReplica, spreadsReads } from './app-steps.ts'
 

@@ -13,17 +13,8 @@ import { findStep } from '../reading/plan.ts'
 import { handlesFailure, type Step } from '../reading/steps.ts'
 import { type Period, spansToPart, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import {
-  answerOf,
-  endUsOf,
-  noteOf,
-  notesOf,
-  type RequestTrace,
-  type Span,
-  stampOf,
-  wasRedirected,
-  wasRefused,
-} from '../running/spans.ts'
+import type { RequestTrace, Span } from '../running/spans.ts'
+import { answerOf, endUsOf, noteOf, notesOf, stampOf, wasRedirected, wasRefused } from '../running/spans.ts'
 import type { BackgroundFact, Diagnosis } from './diagnosis.ts'
 import {
   causeAtDatabase,
@@ -204,7 +195,7 @@ const NOTABLE_WAIT = 0.25
 const needs = ({ request }: RequestTrace, part: Part): boolean =>
   request.allSteps.some(step => step.isAwaited && (step.at === part || step.target === part))
 
-/** For the failed call of another request. An outage is left out, because the story tells of all outages anyway. */
+/** For the failed call of another request. An outage is left out, because the story tells of it anyway. */
 const backgroundOf = ({ mechanism, span }: Diagnosis): readonly BackgroundFact[] => {
   if (mechanism === 'errors' && span?.finished) return [{ ...stampOf(span.finished), kind: 'error', call: span }]
   if (mechanism === 'message-lost' && span?.loss) return [{ ...stampOf(span.loss), kind: 'lost-message', call: span }]
@@ -261,7 +252,8 @@ const causeOfBlockage = (
 
 /** Why a call found no free worker by `atUs`. */
 export const causeOfWait = (inquiry: Inquiry, server: Machine, span: Span, atUs: number): Diagnosis => {
-  const [{ run }, { part }] = [inquiry, server]
+  const { run } = inquiry
+  const { part } = server
   const workerTime = workerTimeOf(run, server, atUs)
   const blockage = causeOfBlockage(inquiry, server, span, atUs, workerTime)
   if (blockage) return blockage

@@ -5,17 +5,8 @@ import type { Breach } from '../judging/harm.ts'
 import { flatten, isGroup, stockOf, stopsIfDone } from '../reading/steps.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { membersOf } from '../running/records.ts'
-import {
-  answerOf,
-  chainTo,
-  endUsOf,
-  noteOf,
-  outcomeOf,
-  type RequestTrace,
-  rootsOf,
-  type Span,
-  wasRedirected,
-} from '../running/spans.ts'
+import type { RequestTrace, Span } from '../running/spans.ts'
+import { answerOf, chainTo, endUsOf, noteOf, outcomeOf, rootsOf, wasRedirected } from '../running/spans.ts'
 import type { Diagnosis } from './diagnosis.ts'
 
 /** The story of a longer request leaves out the steps that went well and that its harm does not involve. */

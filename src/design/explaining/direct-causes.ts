@@ -6,15 +6,8 @@ import { msToUs } from '#/engine/kernel/time.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { CHECKS_TO_NOTICE } from '../faults/derived-days.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import {
-  countsReplication,
-  type Database,
-  failsOver,
-  longestCheckMsOf,
-  type Machine,
-  type Part,
-  replicationOf,
-} from '../reading/parts.ts'
+import type { Database, Machine, Part } from '../reading/parts.ts'
+import { countsReplication, failsOver, longestCheckMsOf, replicationOf } from '../reading/parts.ts'
 import { behind, distanceMsOf } from '../reading/plan.ts'
 import type { EnqueuedJob } from '../running/jobs.ts'
 import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'

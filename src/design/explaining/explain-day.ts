@@ -165,7 +165,8 @@ const failed = (text: string, causes: readonly string[] = []): Figure => ({ pass
 
 const figureOfShare = (design: Design, served: Demands['served'], day: Day, share: ExplainedShare): Figure => {
   const plan = planOf(design)
-  const [text, causes] = [describeShare(share, day), describeCauses(design, share.causes)]
+  const text = describeShare(share, day)
+  const causes = describeCauses(design, share.causes)
   if (!share.passes) return failed(`${text}, but ${servedOn(day, served)[share.request]} % are needed`, causes)
   const remarks = share.remarks.map(remark => describeRemark(plan, remark))
   return { passes: true, text: text + describeSlowest(plan, share, day), causes, remarks }

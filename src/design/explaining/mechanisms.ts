@@ -77,7 +77,8 @@ export const mechanismTextsOf = (
     ...(mechanism === 'workers-blocked' &&
       !hasWorkToQueue(plan, part) && { lesson: MECHANISMS['slow-optional'].lesson }),
   }
-  const [{ called }, primary] = [blamed, primaryWordOf(blamed)]
+  const { called } = blamed
+  const primary = primaryWordOf(blamed)
   const fill = (text: string): string => formatSentence(text, { part: [called], primary: [primary] })
   return {
     name: fill(name),

@@ -11,18 +11,8 @@ import { isPoisonJob, notedSteps, wasOutAt } from '../running/observations.ts'
 import { copiesOf } from '../running/records.ts'
 import { type RefusedCall, refusalsOf } from '../running/refusals.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import {
-  answerOf,
-  callsFor,
-  chainTo,
-  hasWorked,
-  isConfirmed,
-  outcomeOf,
-  type RequestTrace,
-  type Span,
-  type SpanNote,
-  wasAccepted,
-} from '../running/spans.ts'
+import type { RequestTrace, Span, SpanNote } from '../running/spans.ts'
+import { answerOf, callsFor, chainTo, hasWorked, isConfirmed, outcomeOf, wasAccepted } from '../running/spans.ts'
 import { atStep, type Diagnosis } from './diagnosis.ts'
 import { causeOfDeadLetter } from './direct-causes.ts'
 

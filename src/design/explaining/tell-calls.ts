@@ -131,7 +131,8 @@ const wasAcceptedLate = (perspective: Perspective, span: Span): boolean => {
 
 const tellSpan = (perspective: Perspective, span: Span): readonly StoryMoment[] => {
   const { from, to, sent, arrived, answer } = span
-  const [message, callee] = [MESSAGE_NAMES[span.kind].request, nameOf(perspective, to)]
+  const message = MESSAGE_NAMES[span.kind].request
+  const callee = nameOf(perspective, to)
   const isHeldUp = wasHeldUp(perspective.excerpt, span)
   return [
     ...momentAt(sent, tellSending(perspective, span)),

@@ -72,7 +72,8 @@ const tellHarm = (harm: Harm, customer: string): string | null => {
     case 'pile-up':
       return tellForecast(harm)
     case 'gap': {
-      const [[done], [missing]] = [harm.triggers, harm.wanted]
+      const [done] = harm.triggers
+      const [missing] = harm.wanted
       if (done?.action !== 'take' || missing === undefined) return null
       return `In the end one ${done.name} is taken for ${customer}, but ${missing.target.called} has no ${missing.name}.`
     }

@@ -77,7 +77,8 @@ const tellClientSending = (perspective: Perspective, { from }: Span, previous: S
 
 export const tellSending = (perspective: Perspective, span: Span): string | null => {
   const { from, to, kind, retry, step, sent } = span
-  const [sender, job] = [nameOf(perspective, from), jobNameOf(perspective)]
+  const sender = nameOf(perspective, from)
+  const job = jobNameOf(perspective)
   if (kind === 'delivery')
     return retry === 0
       ? `${sender} hands ${job} to ${to.id}`

@@ -103,6 +103,7 @@ export const workerTimeOf = (run: DesignRun, machine: Machine, atUs: number): Wo
   const work = workAt(run)(machine)
   if (work.length < MANY_REQUESTS || atUs - lastFreeUsIn(work, atUs) < OLD_QUEUE_US)
     return workerTimeAt(run, machine, atUs)
-  const [samples, sampleUs] = [samplesOf(work), atUs - (atUs % SAMPLING_US)]
+  const samples = samplesOf(work)
+  const sampleUs = atUs - (atUs % SAMPLING_US)
   return samples.getOrInsertComputed(sampleUs, () => workerTimeAt(run, machine, sampleUs))
 }

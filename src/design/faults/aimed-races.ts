@@ -8,17 +8,8 @@ import { answerOf, callsFor } from '../running/spans.ts'
 import { aimedScenario, rehearse } from './aimed-scenario.ts'
 import { faultMsOf } from './derived-days.ts'
 import { detourTo } from './forks.ts'
-import {
-  after,
-  type Cue,
-  cutAndHeal,
-  dayIdOf,
-  powerOff,
-  restart,
-  type Scenario,
-  send,
-  sidesAround,
-} from './scenario.ts'
+import type { Cue, Scenario } from './scenario.ts'
+import { after, cutAndHeal, dayIdOf, powerOff, restart, send, sidesAround } from './scenario.ts'
 import { timingOf } from './step-timing.ts'
 import type { Aim } from './strike.ts'
 import { delayWithinTimeout } from './strikes.ts'

@@ -17,21 +17,8 @@ import { AMPLE_STOCK_DAY, aimedScenario, GAP_MS, REPLICATION_LAG_MS, rehearse } 
 import { faultMsOf } from './derived-days.ts'
 import { detourTo } from './forks.ts'
 import { readsAt } from './probes.ts'
-import {
-  after,
-  afterEvent,
-  atStart,
-  type Cue,
-  dayIdOf,
-  deliver,
-  hold,
-  type MessageMatcher,
-  onSending,
-  pause,
-  resume,
-  type Scenario,
-  send,
-} from './scenario.ts'
+import type { Cue, MessageMatcher, Scenario } from './scenario.ts'
+import { after, afterEvent, atStart, dayIdOf, deliver, hold, onSending, pause, resume, send } from './scenario.ts'
 import { lagActs } from './slow-acts.ts'
 import { type Timing, timingOf } from './step-timing.ts'
 

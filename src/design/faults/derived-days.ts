@@ -42,7 +42,7 @@ export const detectionMsOf = (plan: DesignPlan, part: Part): number => {
 
 /** Waits are assumed to grow by at least this many seconds a second. Without a minimum, a day could be endless. */
 const MIN_GROWTH = 0.25
-/** A hang lasts this many times as long as it takes the first client to give up, so that many requests fail. */
+/** Once no worker is left, a hang goes on for this many times as long as it takes until clients give up. */
 const STARVED_FACTOR = 1.5
 
 /**

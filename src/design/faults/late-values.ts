@@ -9,20 +9,8 @@ import { callsFor, chainTo, hasWorked, type RequestTrace, type Span } from '../r
 import { AMPLE_STOCK_DAY, GAP_MS, rehearse } from './aimed-scenario.ts'
 import { detourTo } from './forks.ts'
 import { readsAt } from './probes.ts'
-import {
-  after,
-  afterEvent,
-  atStart,
-  type Cue,
-  deliver,
-  hold,
-  type MessageMatcher,
-  onSending,
-  pause,
-  reconfigure,
-  resume,
-  send,
-} from './scenario.ts'
+import type { Cue, MessageMatcher } from './scenario.ts'
+import { after, afterEvent, atStart, deliver, hold, onSending, pause, reconfigure, resume, send } from './scenario.ts'
 import { timingOf } from './step-timing.ts'
 
 export interface LateValue {

@@ -90,7 +90,8 @@ function* faultsOfRead(scope: LongFaultScope, untimed: ReadAndWrite): Sliced<rea
   const { read, write } = untimed
   const [reading, writing] = [yield* timingOf(plan, read), yield* timingOf(plan, write)]
   const pair = { ...untimed, readMs: Math.ceil(reading.doneMs), writeMs: writing.doneMs }
-  const [detour, store] = [detourTo(read, write), read.target]
+  const detour = detourTo(read, write)
+  const store = read.target
   const turns = readsOwnWrite(pair) ? [0] : [...requestOf(plan, write.request).clients.machines.keys()]
   const canLag = days.some(({ title }) => title === dayIdOf('lag', store))
   const replicas = canLag ? store.machines.slice(hasNoPrimary(store) ? 0 : 1) : []

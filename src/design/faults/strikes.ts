@@ -3,21 +3,8 @@ import type { TraceEvent } from '#/engine/kernel/trace.ts'
 import type { Machine } from '../reading/parts.ts'
 import { chainTo, type RequestTrace, type Span, type Stamp } from '../running/spans.ts'
 import { failoversOf } from './failover-strikes.ts'
-import {
-  after,
-  afterEvent,
-  type Cue,
-  crash,
-  dayIdOf,
-  drop,
-  hold,
-  type MessageMatcher,
-  onSending,
-  release,
-  restart,
-  type ScenarioAct,
-  sentIn,
-} from './scenario.ts'
+import type { Cue, MessageMatcher, ScenarioAct } from './scenario.ts'
+import { after, afterEvent, crash, dayIdOf, drop, hold, onSending, release, restart, sentIn } from './scenario.ts'
 import { type Aim, canLeave, leaveAt, RESTART_MS, type Strike } from './strike.ts'
 
 /** A job that always fails is delivered again and again, and the later deliveries are all alike. */

@@ -10,17 +10,8 @@ import { tracesOf } from '../running/observations.ts'
 import { idsInCall } from '../running/records.ts'
 import { refusalsOf } from '../running/refusals.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import {
-  callsFor,
-  chainTo,
-  hasWorked,
-  isConfirmed,
-  outcomeOf,
-  outputOf,
-  type RequestTrace,
-  type Span,
-  wasDue,
-} from '../running/spans.ts'
+import type { RequestTrace, Span } from '../running/spans.ts'
+import { callsFor, chainTo, hasWorked, isConfirmed, outcomeOf, outputOf, wasDue } from '../running/spans.ts'
 import type { Breach, StaleRead } from './harm.ts'
 
 interface Write {

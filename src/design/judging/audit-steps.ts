@@ -6,15 +6,8 @@ import { isGroup, type Step } from '../reading/steps.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import {
-  callsFor,
-  chainTo,
-  hasWorked,
-  isConfirmed,
-  isFollowUp,
-  type RequestTrace,
-  wasAccepted,
-} from '../running/spans.ts'
+import type { RequestTrace } from '../running/spans.ts'
+import { callsFor, chainTo, hasWorked, isConfirmed, isFollowUp, wasAccepted } from '../running/spans.ts'
 import type { Breach } from './harm.ts'
 
 const wasAwaited = (trace: RequestTrace, step: Step): boolean =>

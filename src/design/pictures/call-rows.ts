@@ -90,7 +90,8 @@ const answerRowsOf = (call: DrawnCall, sent: Stamp): readonly CallRow[] => {
   // The arrow of an error shows by itself that it is one.
   const labelOfError = wasRefused(span) ? 'refused' : ''
   const label = withDistance(call, isError ? labelOfError : (content ?? 'OK'))
-  const [stamp, kind] = [isArrival ? arrival : sent, isError ? 'error' : 'reply'] as const
+  const stamp = isArrival ? arrival : sent
+  const kind = isError ? 'error' : 'reply'
   const arrow: CallRow = { about: 'call', participant, span, stamp, kind, from, to, label, isLost, isArrival }
   const showsSending = isLate && content !== null && excerpt.harm?.kind === 'stale-read'
   return showsSending ? [mark(call, sent, 'note', from, `sends ${content}, slowly`), arrow] : [arrow]

@@ -48,7 +48,8 @@ const shownPeriodOf = ({ plan, scenario, statusChanges }: DesignRun, fault: DayF
 
 const chartFaultsOf = (run: DesignRun): TimeChartShape['faults'] =>
   (run.scenario.day.faults ?? []).flatMap(fault => {
-    const [[fromMs, toMs], openingMs] = [shownPeriodOf(run, fault), openingMsOf(run.plan)]
+    const [fromMs, toMs] = shownPeriodOf(run, fault)
+    const openingMs = openingMsOf(run.plan)
     const label = labelOfFault(run.plan, fault)
     return label === null ? [] : { fromMs: fromMs - openingMs, toMs: toMs - openingMs, label }
   })

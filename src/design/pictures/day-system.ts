@@ -27,7 +27,8 @@ const withSlowness = (run: DesignRun, box: SystemPart, atUs: number): SystemPart
   const { day } = run.scenario
   const fault = day.faults?.find(each => 'slow' in each && each.slow === box.id)
   if (fault === undefined || !('slow' in fault)) return box
-  const [part, isSlow] = [partOf(run.plan, box.id), isActive(run, fault, atUs)]
+  const part = partOf(run.plan, box.id)
+  const isSlow = isActive(run, fault, atUs)
   const slowed = `takes ${formatDuration(fault.takesMs)}`
   const facts =
     part.kind === 'provider'

@@ -51,7 +51,8 @@ export const evidenceOf = ({ run, cause }: Excerpt, from: Part, part: Part, atUs
     case 'slow-optional': {
       if (from.kind !== 'app') return undefined
       const servers = spansToPart(run, from).flatMap(span => (isBlockedBy(part, span, atUs) ? span.to : []))
-      const [count, place] = [servers.length, solePlaceOf(servers)]
+      const count = servers.length
+      const place = solePlaceOf(servers)
       const total = from.workers * from.machines.filter(each => !place || each.place === servers[0]?.place).length
       const share = count === total && total > 1 ? 'All' : `${count} of the`
       const workers = `${share} ${formatCount(total, 'worker')} of ${from.name}${place ? ` in ${place}` : ''}`

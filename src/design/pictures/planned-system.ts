@@ -61,7 +61,9 @@ const placesOf = (plan: DesignPlan): readonly SystemPlace[] => {
 
 /** A part's id is its name. Parts, machines and wires are in the plan's order. */
 export const plannedSystemOf = (plan: DesignPlan, rates: Rates = {}, hasPrices = true): SystemShape => {
-  const [offered, loads, places] = [offeredLoadsOf(plan, rates), plannedLoadsOf(plan, rates), placesOf(plan)]
+  const offered = offeredLoadsOf(plan, rates)
+  const loads = plannedLoadsOf(plan, rates)
+  const places = placesOf(plan)
   const parts = [...plan.parts.values()].map((part): SystemPart => {
     const { name, kind, machines, price } = part
     const isOutside = kind === 'clients' && (places.length === 0 || machines[0].place === undefined)

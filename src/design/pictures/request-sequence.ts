@@ -132,7 +132,9 @@ const verdictOf = ({ harm, breach }: Excerpt, { customer, request, ending }: Req
 /** `story` must be that of the excerpt. The diagram has its clock and its ending. */
 export const sequenceOf = (excerpt: Excerpt, story: RequestStory): RequestSequence => {
   const unplaced = unplacedRowsOf(excerpt)
-  const [timeOf, decisive, gap] = [clockOf(story), decisiveRowOf(excerpt, unplaced), gapOf(excerpt)]
+  const timeOf = clockOf(story)
+  const decisive = decisiveRowOf(excerpt, unplaced)
+  const gap = gapOf(excerpt)
   const lanes = lanesOf(excerpt, unplaced, gap ? [gap.machine] : [])
   const idOf = (actor: Actor): string => lanes.get(actor)?.id as string
   const rows = unplaced.map((row): TimedRow => {

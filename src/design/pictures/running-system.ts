@@ -5,7 +5,7 @@ import { mean, sum } from '#/engine/kernel/sum.ts'
 import type { SystemMachine, SystemPart, SystemShape, SystemWire } from '#/engine/pictures/shapes/system.ts'
 import { placeNameOf } from '../explaining/names.ts'
 import type { Rates } from '../reading/offered-load.ts'
-import { type App, type Database, failsOver, type Machine, type Part } from '../reading/parts.ts'
+import { type App, failsOver, type Machine, type Part } from '../reading/parts.ts'
 import { type DesignPlan, partOf } from '../reading/plan.ts'
 import { jobsOf } from '../running/jobs.ts'
 import { type Period, primaryAt, spansToPart } from '../running/observations.ts'
@@ -107,11 +107,11 @@ const loadOfServers = (
   return sum(workUs) / (WINDOW_US * workers * machines.length)
 }
 
-const loadOfDatabaseMachine = (run: DesignRecording, machine: Machine, atUs: number): number => {
+const messagesPerSAt = (run: DesignRecording, machine: Machine, atUs: number): number => {
   const window = windowAt(run, atUs)
   const queries = (run.spansTo.get(machine) ?? []).filter(({ arrived }) => arrived && isIn(arrived.atUs, window))
   const fromPeers = run.peerMessages.filter(message => message.to === machine && isIn(message.atUs, window))
-  return (queries.length + fromPeers.length) / ((machine.part as Database).capacity?.perS ?? Infinity)
+  return queries.length + fromPeers.length
 }
 
 const ratesAt = (plan: DesignPlan, run: DesignRecording, atUs: number): Rates => {
@@ -148,7 +148,8 @@ const loadAt = (
     const busy = pools.filter(pool => pool.load >= BUSY_SHARE * load).flatMap(({ machines }) => machines)
     return { load, loadIn: load >= 1 ? solePlaceOf(busy) : undefined }
   }
-  const measured = Math.max(0, ...up.map(machine => loadOfDatabaseMachine(run, machine, atUs)))
+  const capacity = part.kind === 'database' && part.capacity ? part.capacity.perS : Infinity
+  const measured = Math.max(0, ...up.map(machine => messagesPerSAt(run, machine, atUs))) / capacity
   const needed = measured < SATURATED ? 0 : (plannedLoadsOf(plan, ratesAt(plan, run, atUs)).get(part) ?? 0)
   return { load: Math.max(measured, needed) }
 }

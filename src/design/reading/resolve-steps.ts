@@ -6,15 +6,8 @@ import type { Part } from './parts.ts'
 import { behind, consumersOf, type DesignPlan, partOf } from './plan.ts'
 import { callsOf, longestWorkMsOf, usualMsOf } from './step-times.ts'
 import { isListStep, type ReadStep, type Step, type StepAction } from './steps.ts'
-import {
-  actionsIn,
-  databasesOf,
-  fallbackStepsOf,
-  innerStepsOf,
-  isWrite,
-  type WrittenStep,
-  waitsForCommit,
-} from './written-steps.ts'
+import type { WrittenStep } from './written-steps.ts'
+import { actionsIn, databasesOf, fallbackStepsOf, innerStepsOf, isWrite, waitsForCommit } from './written-steps.ts'
 
 type Draft<Each extends Step = Step> = { -readonly [field in keyof Each]: Each[field] }
 

@@ -69,11 +69,11 @@ const withColdCaches = (design: Design): DesignPlan =>
  * more capacity if the database would otherwise be too busy with warm caches.
  */
 const scaleDatabase = (real: Design, scaled: Design, part: Database): Partial<PartDefinition> => {
-  const [busy, busyNow] = [busyOf(planOf(real), part), busyOf(planOf(scaled), part)]
+  const [busy, scaledBusy] = [busyOf(planOf(real), part), busyOf(planOf(scaled), part)]
   if (part.capacity === null || busy === 0) return {}
-  const [cold, coldNow] = [busyOf(withColdCaches(real), part), busyOf(withColdCaches(scaled), part)]
+  const [cold, scaledCold] = [busyOf(withColdCaches(real), part), busyOf(withColdCaches(scaled), part)]
   const busiest = busy + Math.min(SCALING_TOLERANCE / 2, busy)
-  const share = Math.min(busyNow / busy, Math.max(coldNow / cold, busyNow / busiest))
+  const share = Math.min(scaledBusy / busy, Math.max(scaledCold / cold, scaledBusy / busiest))
   if (share > 1 && isBottleneck(planOf(real), part)) return {}
   return { [part.capacity.counts === 'queries' ? 'queriesPerS' : 'messagesPerS']: share * part.capacity.perS }
 }
@@ -85,9 +85,9 @@ const scaleApp = (
   app: App,
   rests: boolean,
 ): { readonly set: Partial<PartDefinition>; readonly restMs: number } => {
-  const [busy, busyNow] = [busyOf(real, app), busyOf(scaled, app)]
-  if (busy === 0 || (busyNow > busy && isBottleneck(real, app))) return { set: {}, restMs: 0 }
-  const ideal = (app.workers * busyNow) / busy
+  const [busy, scaledBusy] = [busyOf(real, app), busyOf(scaled, app)]
+  if (busy === 0 || (scaledBusy > busy && isBottleneck(real, app))) return { set: {}, restMs: 0 }
+  const ideal = (app.workers * scaledBusy) / busy
   // With a single worker no two requests would overlap, which hides every race.
   const workers = Math.max(Math.min(2, app.workers), (rests ? Math.ceil : Math.round)(ideal))
   const perS = offeredLoadsOf(scaled).get(app)?.perS ?? 1
@@ -127,9 +127,9 @@ type Distortion = { readonly part: Part; readonly how: string }
 /** The first part whose behaviour scaling would change too much, if there is one. */
 const distortionOf = (real: DesignPlan, scaled: DesignPlan, peak: number): Distortion | undefined => {
   const unlike = [...partsOfKind(real, 'app'), ...partsOfKind(real, 'database')].find(part => {
-    const [busy, busyNow] = [busyOf(real, part), busyOf(scaled, part)]
-    const changesOverload = [1, peak].some(times => times * busy > 1 !== times * busyNow > 1)
-    return changesOverload || Math.abs(busy - busyNow) > SCALING_TOLERANCE * Math.max(1, busy)
+    const [busy, scaledBusy] = [busyOf(real, part), busyOf(scaled, part)]
+    const changesOverload = [1, peak].some(times => times * busy > 1 !== times * scaledBusy > 1)
+    return changesOverload || Math.abs(busy - scaledBusy) > SCALING_TOLERANCE * Math.max(1, busy)
   })
   if (unlike) return { part: unlike, how: 'it would not stay as busy as it is' }
   const scaledReads = withAction(scaled.steps.values(), 'read')
@@ -163,7 +163,7 @@ const scaleDown = (design: Design, peak: number, excess: number): ScaledDesign |
         distortion = distortionOf(plan, planOf(scaled), peak)
         if (!distortion) return { design: scaled, factor, rare: minPerS === MIN_PER_S ? rareAt(factor) : [] }
       }
-  const { part, how } = distortion as Distortion
+  const { part, how } = distortion!
   return new LabError(
     ['parts', part.name],
     `the load has to be scaled to be simulated, and "${part.name}" cannot be scaled with it, because ${how}; describe a smaller share of the system, with at most ${LIMITS.requests} requests a second and at least ${MIN_PER_S} of each kind.`,

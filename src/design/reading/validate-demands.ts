@@ -1,16 +1,7 @@
 // Whether a day or a promise fits a design.
 import { type DefinitionPath, LabError } from '#/engine/lab/definition/lab-error.ts'
-import {
-  CONFIRMED,
-  type DataPromise,
-  type Day,
-  type DayFault,
-  isAboutReads,
-  isAboutStep,
-  type ReadPromise,
-  stepNameOf,
-  subjectsOf,
-} from './demands.ts'
+import type { DataPromise, Day, DayFault, ReadPromise } from './demands.ts'
+import { CONFIRMED, isAboutReads, isAboutStep, stepNameOf, subjectsOf } from './demands.ts'
 import { isEffect } from './effects.ts'
 import { type DesignPlan, requestOf } from './plan.ts'
 import { readsOf } from './promised-steps.ts'

@@ -31,7 +31,8 @@ export type WrittenStep = WrittenAction | (WrittenStepBase & { readonly kind: 'g
 export const writtenStepsOf = (list: readonly StepDefinition[] | undefined, listPath: DefinitionPath): WrittenStep[] =>
   (list ?? []).map((definition, index) => {
     const verb = verbOf(definition)
-    const [name, path] = [fieldsOf(definition)[verb], [...listPath, index]]
+    const name = fieldsOf(definition)[verb]
+    const path = [...listPath, index]
     return typeof name === 'string'
       ? { kind: 'action', definition, path, verb, name, at: 'at' in definition ? definition.at : name }
       : { kind: 'group', definition, path, verb, name: verb }

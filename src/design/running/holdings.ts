@@ -86,7 +86,8 @@ export const staysUndone = (run: DesignRun, trace: RequestTrace, step: Step): bo
   if (!wasUndone(run, trace, step)) return false
   const finishedIndexesOf = (each: Step): readonly number[] =>
     callsFor(trace, each).flatMap(call => (hasWorked(call) && call.finished ? call.finished.index : []))
-  const [done, undone] = [finishedIndexesOf(step), undosOf(run.plan, step).flatMap(finishedIndexesOf)]
+  const done = finishedIndexesOf(step)
+  const undone = undosOf(run.plan, step).flatMap(finishedIndexesOf)
   return done.length > 0 && (step.target.kind !== 'database' || Math.max(...undone) > Math.max(...done))
 }
 

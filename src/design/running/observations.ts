@@ -3,9 +3,10 @@ import type { Machine, MachineGroup, Part } from '../reading/parts.ts'
 import { hasNoPrimary, replicationOf, takeoverNeedsMajority } from '../reading/parts.ts'
 import { findStep } from '../reading/plan.ts'
 import type { Step } from '../reading/steps.ts'
+import type { StatusChange } from './machine-events.ts'
 import type { DesignRecording } from './recorder.ts'
 import type { DesignRun } from './run-scenario.ts'
-import type { RequestTrace, Span, StatusChange } from './spans.ts'
+import type { RequestTrace, Span } from './spans.ts'
 
 export interface Period {
   readonly fromUs: number

@@ -2,35 +2,19 @@
 import { fieldsOf } from '#/engine/kernel/fields-of.ts'
 import type { NodeId, RequestId } from '#/engine/kernel/ids.ts'
 import type { ClientRequest, Operation } from '#/engine/kernel/operation.ts'
-import type { MessageRecord, TraceCause, TraceEffect, TraceEvent } from '#/engine/kernel/trace.ts'
+import type { MessageRecord, TraceEffect, TraceEvent } from '#/engine/kernel/trace.ts'
 import { NOTE_TEXTS, TAKEOVER_NOTES } from '#/engine/kernel/trace-texts.ts'
 import { callIdOf, handoverIn } from '#/engine/protocols/services/app-state.ts'
 import { contentOf, type TracedMessage } from '../compiling/traced-protocol.ts'
 import type { Machine } from '../reading/parts.ts'
 import { type DesignPlan, findStep, type Request } from '../reading/plan.ts'
-import {
-  type Link,
-  type LinkCut,
-  notesOf,
-  type RequestTrace,
-  type Span,
-  type SpanNote,
-  type Stamp,
-  type StatusChange,
-  stampOf,
-} from './spans.ts'
+import type { LinkCut, PeerMessage, StatusChange, TraceAct } from './machine-events.ts'
+import { cutOf, cutsHealedBy, isNewTakeover } from './machine-events.ts'
+import { notesOf, type RequestTrace, type Span, type SpanNote, type Stamp, stampOf } from './spans.ts'
 
 type Effect<Type extends TraceEffect['type']> = Extract<TraceEffect, { type: Type }>
-type Act = Extract<TraceCause, { type: 'act' }>
 type Sending = Extract<TracedMessage, { t: 'call' | 'deliver' }>
 type Answering = Extract<TracedMessage, { t: 'answer' | 'ack' }>
-
-/** A message between the machines of one database. */
-interface PeerMessage {
-  readonly atUs: number
-  readonly from: Machine
-  readonly to: Machine
-}
 
 export interface DesignRecording {
   readonly traces: ReadonlyMap<RequestId, RequestTrace>
@@ -48,11 +32,6 @@ export interface DesignRecording {
 }
 
 const ACKNOWLEDGED = { outcome: 'ok', output: null } as const
-
-const hasLink = (links: readonly Link[], [from, to]: Link): boolean => links.some(([a, b]) => a === from && b === to)
-
-const areSameLinks = (some: readonly Link[], others: readonly Link[]): boolean =>
-  some.every(link => hasLink(others, link)) && others.every(link => hasLink(some, link))
 
 /** How many tries or deliveries came before this one. Only apps and queues number what they send. */
 const retryOf = (trace: RequestTrace, parent: Span | null, call: Sending, from: Machine, to: Machine): number => {
@@ -111,19 +90,13 @@ export class Recorder implements DesignRecording {
     }
   }
 
-  #act(event: Stamp, { kind, nodes, links: ids }: Act): void {
+  #act(event: Stamp, act: TraceAct): void {
     // A client is reconfigured to take away its retries when its customer closes the app.
-    if (kind === 'configure')
-      for (const trace of this.traces.values()) trace.wasAbandoned ||= !trace.ended && nodes.includes(trace.op.client)
-    if (kind !== 'cut' && kind !== 'heal') return
-    const links = ids.flatMap((ends): readonly Link[] => {
-      const [from, to] = ends.map(id => this.#plan.machines.get(id))
-      return from && to ? [[from, to]] : []
-    })
-    if (kind === 'cut') {
-      const isOneWay = !links.some(([from, to]) => hasLink(links, [to, from]))
-      this.cuts.push({ ...stampOf(event), links, isOneWay, healed: null })
-    } else for (const cut of this.cuts) if (areSameLinks(cut.links, links)) cut.healed ??= stampOf(event)
+    if (act.kind === 'configure')
+      for (const trace of this.traces.values())
+        trace.wasAbandoned ||= !trace.ended && act.nodes.includes(trace.op.client)
+    if (act.kind === 'cut') this.cuts.push(cutOf(this.#plan, event, act))
+    if (act.kind === 'heal') for (const cut of cutsHealedBy(this.#plan, this.cuts, act)) cut.healed ??= stampOf(event)
   }
 
   #begin({ atUs, index }: Stamp, client: NodeId, invoked: ClientRequest): void {
@@ -328,7 +301,7 @@ export class Recorder implements DesignRecording {
     if (machine === undefined || text === NOTE_TEXTS.beginsStep) return
     const data = fieldsOf(written)
     const note: SpanNote = { atUs: event.atUs, index: event.index, machine, text, data }
-    if (TAKEOVER_NOTES.includes(text)) this.#takeOver(note)
+    if (TAKEOVER_NOTES.includes(text) && isNewTakeover(this.takeovers, note)) this.takeovers.push(note)
     const trace = data.op === undefined ? this.#handling?.trace : this.traces.get(data.op as RequestId)
     if (trace === undefined) return
     trace.notes.push(note)
@@ -341,14 +314,6 @@ export class Recorder implements DesignRecording {
       const span = this.#subjectOf(event, trace, note)
       if (span?.trace === trace) this.#attach(span, note)
     }
-  }
-
-  /** A primary that restarts announces its old epoch again, even if it has been deposed. That is not a takeover. */
-  #takeOver(note: SpanNote): void {
-    const latest = this.takeovers.findLast(({ machine }) => machine.part === note.machine.part)
-    const [epoch, latestEpoch] = [note.data.epoch, latest?.data.epoch]
-    const isOld = typeof epoch === 'number' && typeof latestEpoch === 'number' && epoch <= latestEpoch
-    if (!isOld) this.takeovers.push(note)
   }
 
   #attach(span: Span, note: SpanNote): void {
@@ -384,6 +349,7 @@ export class Recorder implements DesignRecording {
 
   #changeStatus({ atUs, index, cause }: TraceEvent, { node, status }: Effect<'status'>): void {
     const machine = this.#plan.machines.get(node)
+    // Every machine starts at time 0, which is no change.
     if (machine === undefined || atUs === 0) return
     const before = this.#handledBefore
     const hasTaken = status === 'down' && before?.kind === 'delivery' && before.to === machine && !before.answer

@@ -9,14 +9,8 @@ import type { World } from '#/engine/sim/world.ts'
 import { heartbeatMsOf } from '../compiling/machine-setup.ts'
 import { SLOWDOWN } from '../faults/slow-acts.ts'
 import { failsOver, isReplicated, longestCheckMsOf } from '../reading/parts.ts'
-import {
-  consumersOf,
-  type DesignPlan,
-  longestDistanceMsOf,
-  partOf,
-  partsOfKind,
-  patienceMsOf,
-} from '../reading/plan.ts'
+import type { DesignPlan } from '../reading/plan.ts'
+import { consumersOf, longestDistanceMsOf, partOf, partsOfKind, patienceMsOf } from '../reading/plan.ts'
 import { longestWorkMsOf } from '../reading/step-times.ts'
 import { withAction } from '../reading/steps.ts'
 

@@ -216,7 +216,9 @@ class Driver {
   /** Ends the run if its work is over, or else sets the next check. Nothing is to be done before `dueUs`. */
   #checkForRest(dueUs: number): StopReason | null {
     const { world, recorder, spec, traffic } = this
-    const [plan, times, nowUs] = [this.#plan, this.#times, this.#nextCheckUs]
+    const plan = this.#plan
+    const times = this.#times
+    const nowUs = this.#nextCheckUs
     this.#extendTrafficUnlessRecovered()
     const plannedUs = Math.min(traffic.nextUs, this.#timed.find(({ isRepeat }) => !isRepeat)?.atUs ?? Infinity)
     const quietUs = nowUs - Math.max(recorder.lastTrafficUs, this.#lastCueUs)

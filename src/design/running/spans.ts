@@ -3,7 +3,7 @@
 import type { MessageId } from '#/engine/kernel/ids.ts'
 import type { Json, JsonObject } from '#/engine/kernel/json.ts'
 import type { Operation } from '#/engine/kernel/operation.ts'
-import type { LossReason, NodeStatus } from '#/engine/kernel/trace.ts'
+import type { LossReason } from '#/engine/kernel/trace.ts'
 import { CONNECTION_REFUSED, DECLINED, NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
 import { abortedIndexOf } from '#/engine/protocols/services/app-state.ts'
 import type { Call, CallReply } from '#/engine/protocols/shared/call.ts'
@@ -88,23 +88,6 @@ export interface RequestTrace {
   /** The notes of all its spans, and those that replicas made about it. */
   readonly notes: SpanNote[]
   readonly copies: Copy[]
-}
-
-export interface StatusChange extends Stamp {
-  readonly machine: Machine
-  readonly status: NodeStatus
-  readonly hasLostDisk: boolean
-  /** If the machine crashed in the instant in which it took a job, the request of that job. */
-  readonly job: RequestTrace | null
-}
-
-export type Link = readonly [from: Machine, to: Machine]
-
-/** Links that were cut together. Each has a direction. */
-export interface LinkCut extends Stamp {
-  readonly links: readonly Link[]
-  readonly isOneWay: boolean
-  healed: Stamp | null
 }
 
 /** A call whose outcome is `unknown` may or may not have taken effect. */

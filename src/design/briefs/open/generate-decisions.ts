@@ -11,22 +11,14 @@ import type { Brief, Decision } from '../brief-schema.ts'
 import type { BriefOffer } from './offer-schema.ts'
 import { partOptionsOf } from './part-options.ts'
 import { addedPartsOf, stepOptionsOf } from './step-options.ts'
-import {
-  type BoardRow,
-  type BoardSubject,
-  type ChangeableRow,
-  decisionIdOf,
-  type RefusedRow,
-  ROW_LABELS,
-  type RowKind,
-  stepIdOf,
-  stepLabelOf,
-} from './subject.ts'
+import type { BoardRow, BoardSubject, ChangeableRow, RefusedRow, RowKind } from './subject.ts'
+import { decisionIdOf, ROW_LABELS, stepIdOf, stepLabelOf } from './subject.ts'
 
 const validate = (design: Design, offer: BriefOffer): void => {
   throwFirst(designErrorsOf(design).map(({ path, message }) => new LabError(['design', ...path], message)))
   const steps = allWrittenSteps(design)
-  const [stepIds, parts] = [steps.map(stepIdOf), Object.keys(design.parts)]
+  const stepIds = steps.map(stepIdOf)
+  const parts = Object.keys(design.parts)
   const added = actionsIn(steps).flatMap(step => Object.keys(addedPartsOf(design, step, offer)))
   throwFirst([
     ...steps.flatMap((step, index) => {

@@ -8,14 +8,8 @@ import { allWrittenSteps, isSamePath, type WrittenAction, type WrittenStep } fro
 import { lookup } from '#/engine/kernel/lookup.ts'
 import type { BriefOffer } from './offer-schema.ts'
 import { amounts, asCount, asDuration, priceTagOf, yesOrNo } from './option-values.ts'
-import {
-  type ChangeableRow,
-  listKeyOf,
-  type OfferedValue,
-  type RefusedRow,
-  type STEP_ROWS,
-  stepIdOf,
-} from './subject.ts'
+import type { ChangeableRow, OfferedValue, RefusedRow, STEP_ROWS } from './subject.ts'
+import { listKeyOf, stepIdOf } from './subject.ts'
 
 interface Context {
   readonly plan: DesignPlan
@@ -135,7 +129,9 @@ export const addedPartsOf = (
   const { queue, workers } = addedPartsFor(name)
   const { prices } = offer
   const canBeCached = verb === 'read' && parts[at]?.kind === 'database'
-  const [redeliverMs = 0, count = 0, ttlMs = 0] = [offer.redeliverMs[0], offer.workers[0], offer.ttlMs[0]]
+  const redeliverMs = offer.redeliverMs[0]!
+  const count = offer.workers[0]!
+  const ttlMs = offer.ttlMs[0]!
   return {
     ...(verb !== 'enqueue' && {
       [queue]: { kind: 'queue', called: `the ${name} queue`, to: workers, redeliverMs, price: prices.queue },

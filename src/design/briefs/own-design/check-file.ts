@@ -51,7 +51,8 @@ const ownPromiseErrorsOf = (
 
 /** Checks only the names in the promises, for a design that is too broken to have a plan. */
 const promiseNameErrorsOf = (file: OwnDesignFile): readonly LabError[] => {
-  const [requests, allSteps] = [Object.keys(file.requests), allWrittenSteps(file)]
+  const requests = Object.keys(file.requests)
+  const allSteps = allWrittenSteps(file)
   return (file.promises ?? []).flatMap(({ request = requests[0] ?? '', ...rule }, index) => {
     const path = ['promises', index]
     if (!requests.includes(request)) return nameErrors('request', request, requests, path)

@@ -6,14 +6,8 @@ import type { DataPromise } from '#/design/reading/demands.ts'
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { type DesignFinding, keyOfFinding, servesTooFew, topicOf } from './findings.ts'
 import { KnownLapses } from './known-lapses.ts'
-import {
-  type FinishedReview,
-  type ProposedPatch,
-  type RemedySearch,
-  type RemedyTrial,
-  removesSafely,
-  trialsFor,
-} from './remedy-trial.ts'
+import type { FinishedReview, ProposedPatch, RemedySearch, RemedyTrial } from './remedy-trial.ts'
+import { removesSafely, trialsFor } from './remedy-trial.ts'
 import { AIMED_DAY_ID, boundsOf, dayIdsOf, type ReviewedDay } from './review-design.ts'
 
 /** Harm that comes only with the change. `promise` is null if requests go unserved. */
@@ -140,7 +134,8 @@ function* shortlistFor(
 }
 
 const adopt = (review: FinishedReview, adopted: Adopted, trial: RemedyTrial, finding: DesignFinding): Remedy => {
-  const [owner, remaining] = [adopted.get(trial), remainingHarmOf(review, trial, finding)]
+  const owner = adopted.get(trial)
+  const remaining = remainingHarmOf(review, trial, finding)
   if (owner !== undefined) return { outcome: 'shared', finding: owner, remaining }
   adopted.set(trial, review.findings.indexOf(finding))
   const { days, requestsToStrike, damage, ...patch } = trial

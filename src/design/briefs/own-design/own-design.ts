@@ -1,13 +1,8 @@
 import type { Revision } from '#/design/changing/apply-changes.ts'
 import { deriveDays } from '#/design/faults/derived-days.ts'
 import { DEFAULT_SERVED_PERCENT } from '#/design/reading/defaults.ts'
-import {
-  type AimedFaultKind,
-  type DataPromise,
-  type Demands,
-  derivedFaultOf,
-  isAboutReads,
-} from '#/design/reading/demands.ts'
+import type { AimedFaultKind, DataPromise, Demands } from '#/design/reading/demands.ts'
+import { derivedFaultOf, isAboutReads } from '#/design/reading/demands.ts'
 import type { DesignPlan } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'
 import { type ScaledDesign, scaleLoad } from '#/design/reading/scale-load.ts'

@@ -95,13 +95,16 @@ const unknownWordIn = (
   issue: Issue,
 ): { readonly word: string; readonly known: readonly string[] } | null => {
   if (issue.code === 'unrecognized_keys') return { word: issue.keys[0] ?? '', known: issue.knownKeys ?? [] }
-  const [word, options] = [valueAt(root, issue.path), issue.code === 'invalid_value' ? issue.values : optionsOf(issue)]
+  const word = valueAt(root, issue.path)
+  const options = issue.code === 'invalid_value' ? issue.values : optionsOf(issue)
   return options && typeof word === 'string' ? { word, known: options.map(String) } : null
 }
 
 const errorOf = (root: unknown, issue: Issue): LabError => {
   const path = issue.path as DefinitionPath
-  const [value, name, unknown] = [valueAt(root, path), path.join('.'), unknownWordIn(root, issue)]
+  const value = valueAt(root, path)
+  const name = path.join('.')
+  const unknown = unknownWordIn(root, issue)
   const at = (message: string): LabError => new LabError(path, message)
   if (unknown) {
     const message = suggest(unknown.word, unknown.known)
@@ -141,7 +144,8 @@ const respell = (root: unknown, issue: Issue): boolean => {
 const neutralise = (root: unknown, issue: Issue): void => {
   const isUnknownKey = issue.code === 'unrecognized_keys'
   const path = isUnknownKey ? [...issue.path, ...issue.keys] : issue.path
-  const [container, key] = [fieldsOf(valueAt(root, path.slice(0, -1))) as Container, String(path.at(-1))]
+  const container = fieldsOf(valueAt(root, path.slice(0, -1))) as Container
+  const key = String(path.at(-1))
   const isEntry = Array.isArray(container) || (path.length === 2 && (path[0] === 'parts' || path[0] === 'requests'))
   if (['to', 'in', 'accepted'].includes(String(path.at(-2))) && Array.isArray(container)) container[key] = NO_NAME
   else if (isEntry) container[key] = path[0] === 'requests' && path.length === 2 ? { from: NO_NAME } : {}

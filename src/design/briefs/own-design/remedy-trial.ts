@@ -77,7 +77,8 @@ const touchedRequestsOf = (before: DesignPlan, after: DesignPlan): readonly stri
 
 /** The damage that shows without a run. */
 const staticDamageOf = (before: DesignPlan, after: DesignPlan): Damage | null => {
-  const [stacked, defeated] = [findStackedRetries(before, after), findDefeatedFallback(before, after)]
+  const stacked = findStackedRetries(before, after)
+  const defeated = findDefeatedFallback(before, after)
   if (stacked) return { kind: 'stacked-retries', step: stacked }
   return defeated ? { kind: 'defeated-fallback', step: defeated } : null
 }

@@ -59,7 +59,8 @@ const printItem = (original: Original, item: unknown): string => {
     const edited = update(original, original.text, path, valueAt(original.value, path), item)
     return copyEntry(edited, path.slice(0, -1), Number(path.at(-1)))
   }
-  const [{ dash }, printed] = [original.style, printValue(original, item)]
+  const { dash } = original.style
+  const printed = printValue(original, item)
   return needsBlock(original, item) ? dash + indentRest(printed, ' '.repeat(dash.length)) : printed
 }
 
@@ -86,7 +87,8 @@ const updateList = (original: Original, text: string, path: Path, before: unknow
   }
   // One row for each item, which is added, removed or kept.
   const rows = diffArrays(before.map(identityOf), after.map(identityOf)).flatMap(run => run.value.map(() => run))
-  const [olds, news] = [[...before], [...after]]
+  const olds = [...before]
+  const news = [...after]
   let edited = text
   for (const [index, { added, removed }] of rows.entries())
     if (added) edited = insertEntry(edited, path, index, printItem(original, news.shift()))

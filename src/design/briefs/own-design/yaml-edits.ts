@@ -69,7 +69,9 @@ export const replaceValue = (text: string, path: Path, value: string): string =>
 export const insertEntry = (text: string, path: Path, index: number, entry: string): string => {
   const node = nodeAt(text, path)
   const { start, end } = entriesAt(text, path)[Math.max(0, index - 1)] as Range
-  const [margin, rest, comma] = [marginAt(text, start), lineAfter(text, end), node.flow ? ',' : '']
+  const margin = marginAt(text, start)
+  const rest = lineAfter(text, end)
+  const comma = node.flow ? ',' : ''
   // In a list, a map with one key can go without braces: `[enqueue: jobs]`.
   if (node.flow && rangeOf(text, node).start === start)
     return splice(text, start, end, indentRest(`{ ${text.slice(start, end)}, ${entry} }`, margin))
@@ -84,7 +86,8 @@ export const insertEntry = (text: string, path: Path, index: number, entry: stri
 export const removeEntry = (text: string, path: Path, index: number): string => {
   const entries = entriesAt(text, path)
   const [previous, { start, end }, next] = [entries[index - 1], entries[index] as Range, entries[index + 1]]
-  const [before, after] = [lineBefore(text, start), lineAfter(text, end)]
+  const before = lineBefore(text, start)
+  const after = lineAfter(text, end)
   if (previous && !beginsLine(text, start)) return splice(text, previous.end, end)
   if (next && /^[\s,]*$/.test(text.slice(end, next.start))) return splice(text, start, next.start)
   // A comment or a closing bracket may have to stay on this line.
@@ -102,7 +105,8 @@ export const unfold = (
   { dash, listIndent }: { dash: string; listIndent: string },
 ): string => {
   const node = nodeAt(text, path)
-  const [{ start, end }, entries] = [rangeOf(text, node), entriesAt(text, path)]
+  const { start, end } = rangeOf(text, node)
+  const entries = entriesAt(text, path)
   const commentsBefore = (index: number): readonly string[] =>
     text.slice(entries[index - 1]?.end ?? start, entries[index]?.start ?? end).match(/#.*/g) ?? []
   const lines = entries
