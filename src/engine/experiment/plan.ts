@@ -220,8 +220,8 @@ export const startSession = (scene: ExperimentScene, plan: ExperimentPlan): LabS
   )
 
 /**
- * The run that `startSession` gives, at an unspecified time. It reuses the first of the `earlier` runs to which the plan
- * only adds actions.
+ * The run that `startSession` gives, at an unspecified time. It reuses the first of the `earlier` runs to which the
+ * plan only adds actions.
  */
 export const resumeSession = (
   scene: ExperimentScene,

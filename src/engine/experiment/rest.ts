@@ -147,7 +147,7 @@ const firstHeartbeatsUs = (flights: readonly Flight[], fromUs: number): number =
   return latest([...groupBy(heartbeats, ({ to }) => to).values()].map(([{ handled }]) => handled!.atUs))
 }
 
-/** The receiver of a dropped heartbeat may first hear from others, so it also waits for the next one from that sender. */
+/** The receiver may first hear from others, so the run also waits for the next heartbeat of the same sender. */
 const afterDroppedHeartbeatUs = ({ flights }: Traffic, { from, sentUs }: Flight): number =>
   latest([flights, flights.filter(one => one.from === from)].map(some => firstHeartbeatsUs(some, sentUs)))
 

@@ -45,7 +45,7 @@ const MAX_KEPT_RUNS = 6
 
 type KeptRuns = Map<string, { readonly session: LabSession; readonly traffic: StoryTraffic }>
 
-/** A try leaves out only its own fault. Its runs are kept apart, or they would push out the one that the account needs. */
+/** A try leaves out only its own fault. Such runs are kept apart, or they would push out the account's. */
 const keptRunsOf = memoizeWeakly(
   (_: ExperimentScene): Record<'withFaults' | 'withoutFaults', KeptRuns> => ({
     withFaults: new Map(),

@@ -47,7 +47,7 @@ export type Survival =
     }
 
 /** How a request that has failed looks to its client. */
-export type Failure = 'refused' | 'an error' | 'no answer'
+export type FailureKind = 'refused' | 'an error' | 'no answer'
 
 export type FaultEffect = {
   readonly impact: Impact
@@ -60,7 +60,7 @@ export type FaultEffect = {
       readonly subject: RequestId | FindingName
       readonly isTouched: boolean
       /** How the request fails in the unbroken run, if it fails in another way there. */
-      readonly usualFailure?: Failure
+      readonly usualFailure?: FailureKind
       readonly breakage: Breakage
     }
   /** How many of a crowd's requests have failed since the first fault, and how many do in the unbroken run. */

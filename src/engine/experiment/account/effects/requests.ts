@@ -12,7 +12,7 @@ import { failureTextOf } from '#/engine/lab/story/default-sentences.ts'
 import { endIndexOf } from '../fact.ts'
 import { blamesLearner, ownCauseOf } from './blame.ts'
 import { type Comparison, isOpenAfterFault, ownLossOf } from './comparison.ts'
-import { type EffectFact, effectAt, type Failure, type FaultEffect } from './effect.ts'
+import { type EffectFact, effectAt, type FailureKind, type FaultEffect } from './effect.ts'
 import { indexAt, staleAnswerOf } from './missed.ts'
 import { survivalOf } from './survival.ts'
 
@@ -60,7 +60,7 @@ const delayOf = ([op, twin]: Pair, cause: Cause | undefined, comparison: Compari
     : undefined
 }
 
-const failureOf = (op: Operation): Failure => (op.outcome === 'fail' ? failureTextOf(op) : 'no answer')
+const failureOf = (op: Operation): FailureKind => (op.outcome === 'fail' ? failureTextOf(op) : 'no answer')
 
 /** Both the request and its twin have failed. A refusal is an answer, so losing it to a fault is harm. */
 const failureAnywayOf = (op: Operation, twin: Operation, isOwn: boolean, comparison: Comparison): FaultEffect => {

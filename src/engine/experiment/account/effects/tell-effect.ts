@@ -15,7 +15,7 @@ import { formatAxisDurationUs as formatUs } from '#/engine/kernel/time.ts'
 import type { Lab } from '#/engine/lab/definition/lab.ts'
 import { deadOrGone } from '#/engine/lab/naming/names.ts'
 import type { RunView } from '#/engine/lab/run/run-view.ts'
-import type { Breakage, Failure, FaultEffect, OwnObstacle, Survival } from './effect.ts'
+import type { Breakage, FailureKind, FaultEffect, OwnObstacle, Survival } from './effect.ts'
 
 const nameOfRequest = ({ id, client }: Operation, lab: Lab, noun?: string): string =>
   requestOf({ op: id, from: client }, lab, noun)
@@ -137,7 +137,7 @@ const tellMissedStep = (
   return [tellObstacle(obstacle, run), `${otherwise} the story would say: "${quote}"`]
 }
 
-const USUAL_FAILURES: { readonly [Name in Failure]: string } = {
+const USUAL_FAILURES: { readonly [Name in FailureKind]: string } = {
   refused: 'would simply have been refused',
   'an error': 'would have ended in an error instead',
   'no answer': 'would have had no answer at all',
