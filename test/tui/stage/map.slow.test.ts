@@ -116,6 +116,14 @@ test.each([2, 5])('among %i machines, the selected link keeps its colour while l
   expect(accentedText(0)).toMatch(/[─│]/)
 })
 
+test('a large mesh with many single cuts keeps its bus, because a line for each link would be a tangle', () => {
+  const [whole, cut] = ['', 'cut(n1,n2|n4,n5)@1'].map(setup =>
+    drawMapWithPositions(viewOf(mesh(7), setup), { width: 74, height: 13 }, theme),
+  )
+  expect(cut.placedLinks.get('n3 n6').path).toEqual(whole.placedLinks.get('n3 n6').path)
+  expect(cut.canvas.lines().map(plainText).join('\n')).toMatch(/n1 ╳ n4, n5/)
+})
+
 test('a mesh with many single cuts lists them', () => {
   expect(textOf(viewOf(mesh(5), 'cut(n1,n2|n4,n5)@1'))).toMatch(/n1 ╳ n4, n5/)
 })

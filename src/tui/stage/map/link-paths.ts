@@ -173,6 +173,9 @@ const runsThroughWall = ({ from, to, state, path }: PlacedLink, { box, sideByNod
   sideByNode.has(to) &&
   path.some(point => boxesOverlap(box, oneRowBox(point)))
 
+/** As many as five machines have between them. More lines of their own would be a tangle, so the bus then stays. */
+const MAX_UNBUNDLED_LINKS = 10
+
 const caches = new WeakMap<MapPlacement, KeyedCache<PlacedLinks>>()
 
 /** The lines follow the view's `wiring`, and move only if they could not show the faults otherwise. */
@@ -196,7 +199,8 @@ export const layOutLinks = (
     if (wall !== null && placed.some(link => runsThroughWall(link, wall))) placed = routeAround([wall])
     // A bus would suggest that nothing is cut, so beside the captions each remaining link gets a line of its own.
     const captioned = placed.filter(({ isCaptionOnly }) => isCaptionOnly)
-    if (captioned.length > 0) {
+    const onBuses = placed.filter(({ isBus, isCaptionOnly }) => isBus && !isCaptionOnly)
+    if (captioned.length > 0 && onBuses.length <= MAX_UNBUNDLED_LINKS) {
       const lines = links.filter(
         link => !captioned.some(other => undirectedLinkIdOf(other) === undirectedLinkIdOf(link)),
       )
