@@ -189,10 +189,17 @@ panels:
           - { when: delivered heartbeat from n1 to n3, text: "" }
           - { when: n3 is up and (n3 is candidate or (n2 is candidate and calm)), text: silence, sign: bad }
       - label: leader
-        bar: { text: West, when: n1 is leader and not (n2 is leader or n3 is leader), tint: cyan }
-        marks:
-          - { when: n2 is leader, text: North, sign: note }
-          - { when: n3 is leader, text: South, sign: note }
+        # A leader that is cut off does not learn that it has been replaced.
+        bar:
+          - text: West too
+            when: n1 is leader and (n2 is leader or n3 is leader) and ever (n1 is follower and measure term >= 2)
+            tint: bad
+          - { text: North too, when: n1 is leader and n2 is leader, tint: bad }
+          - { text: South too, when: n1 is leader and n3 is leader, tint: bad }
+          - { text: two lead, when: n2 is leader and n3 is leader, tint: bad }
+          - { text: West, when: n1 is leader, tint: cyan }
+          - { text: North, when: n2 is leader, tint: magenta }
+          - { text: South, when: n3 is leader, tint: lit }
     notes:
       - - text: All backups share the sender's rate limit.
           when: measure operations of backup >= 2 and not knob speed=full

@@ -84,6 +84,45 @@ it('a timeline marks a cut and a lost copy in the row of their machine, and name
   expect(struckPicture(...page, 'drop', "drop Berlin's copy to London")).toMatch(/^London .*\n +x lost.*x copy lost/ms)
 })
 
+describe('after a key and the first entry of its list, a timeline', () => {
+  const screenAfter = (lesson, pageId, keys, columns) => {
+    const trial = new Trial(bundledCourse, { columns, rows: 30 }).openPage(lesson, pageId).play()
+    for (const key of keys.split(' ')) trial.press(key).play()
+    return trial.rows.join('\n')
+  }
+  const BANDWIDTH = ['fallacies/bandwidth', 'small-messages-wait-too']
+
+  describe.each([80, 100])('in %i columns', columns => {
+    it('draws a second leader beside one that is cut off', () => {
+      expect(screenAfter(...BANDWIDTH, 'p enter', columns)).toMatch(/leader +.West.*South.*West too/)
+    })
+
+    it('keeps a bar that the kill ends as soon as it has begun', () => {
+      expect(screenAfter(...BANDWIDTH, 'k enter', columns)).toMatch(/leader +.West.*South.*West/)
+    })
+
+    it('explains the heartbeats that arrive after a cut', () => {
+      expect(screenAfter(...BANDWIDTH, 'p enter', columns)).toMatch(/South hears .*✗.*● sent before the cut/)
+    })
+
+    it('draws the retry after a drop', () => {
+      expect(screenAfter(...BANDWIDTH, 'd enter', columns)).toMatch(/backup .*under way +retry ◆/)
+    })
+
+    it('gives the length of a span that is still open as "so far"', () => {
+      expect(screenAfter('base/eventual-consistency', 'sync-by-sync', 'p enter', columns)).toMatch(
+        /lag .*1\.5 ms so far/,
+      )
+    })
+
+    it("tells the learner's kill apart from the story's crash", () => {
+      expect(screenAfter('base/soft-state', 'a-tunnel', 'k enter', columns)).toMatch(
+        /taxi 1 \[.*\n.*● ✗ gone.*\n.*taxi 3 \[.*\n.*◆ goes home/,
+      )
+    })
+  })
+})
+
 it('the last line names who was not served, and no fault that the picture marks', () => {
   const page = ['onward/raft', 'consensus']
   expect(struckPicture(...page, 'kill', 'kill Paris')).toMatch(/^Paris down.*^x No answer: Alice/ms)

@@ -1,6 +1,6 @@
 import type { NodeId } from '#/engine/kernel/ids.ts'
 import { lookup } from '#/engine/kernel/lookup.ts'
-import type { TraceEffect, TraceEvent } from '#/engine/kernel/trace.ts'
+import type { MessageRecord, TraceEffect, TraceEvent } from '#/engine/kernel/trace.ts'
 import { isMisleading } from '#/engine/lab/definition/departures.ts'
 import type { Lab } from '#/engine/lab/definition/lab.ts'
 import type { DefinitionPath } from '#/engine/lab/definition/lab-error.ts'
@@ -19,6 +19,13 @@ import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 
 export type RowDefinition = PanelDefinitionOf<'timeline'>['rows'][number]
 
+export interface SeriesEntry {
+  readonly atUs: number
+  readonly label: TintedLabel | undefined
+  /** The message whose arrival a mark stands for. */
+  readonly arrival?: MessageRecord | undefined
+}
+
 /**
  * The recorded past of one series in the timeline. A series is one of these:
  * - A row's bars. An entry ends the previous bar, and starts a new one if it has a label.
@@ -26,7 +33,7 @@ export type RowDefinition = PanelDefinitionOf<'timeline'>['rows'][number]
  * - A vertical line. Its only entry is the moment at which to draw it.
  */
 interface Series {
-  readonly entries: readonly { readonly atUs: number; readonly label: TintedLabel | undefined }[]
+  readonly entries: readonly SeriesEntry[]
   readonly droppedCount: number
   /** The latest result of `countMatches`. */
   readonly matchCount: number
@@ -46,12 +53,8 @@ export const NOTHING_YET: TimelineState = { whole: new Map(), seen: new Map() }
 export const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, matchCount: 0 }
 /** A series needs a limit because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
-const append = (
-  { entries, droppedCount, matchCount }: Series,
-  atUs: number,
-  label: TintedLabel | undefined,
-): Series => ({
-  entries: [...entries.slice(1 - MAX_SERIES_ENTRIES), { atUs, label }],
+const append = ({ entries, droppedCount, matchCount }: Series, entry: SeriesEntry): Series => ({
+  entries: [...entries.slice(1 - MAX_SERIES_ENTRIES), entry],
   droppedCount: droppedCount + (entries.length === MAX_SERIES_ENTRIES && entries[0]?.label ? 1 : 0),
   matchCount,
 })
@@ -79,7 +82,7 @@ export const createBarRecorder =
     const [label, last] = [labelOf(run, page), series.entries.at(-1)?.label]
     return label?.text === last?.text && label?.tint === last?.tint
       ? series
-      : append(series, event?.atUs ?? run.nowUs, label)
+      : append(series, { atUs: event?.atUs ?? run.nowUs, label })
   }
 
 const isAboutMessages = (condition: Condition): boolean =>
@@ -120,6 +123,7 @@ export const createMarkRecorder = (
   // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
   // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
+  const marksArrivals = condition?.type === 'message' && condition.happened === 'delivered'
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
     (node === undefined || effect.node === node)
@@ -131,7 +135,10 @@ export const createMarkRecorder = (
     const matchCount = condition === null ? Number(effect !== undefined) : countMatches(condition, run, page)
     const label = matchCount > series.matchCount ? labelOf(run, page) : undefined
     const mark = label && label !== FOG && withNoteField(label, effect, field, lab)
-    const next = mark ? append(run.lab.departures ? thinnedOut(series) : series, atUs, mark) : series
+    const arrival = marksArrivals && event?.cause.type === 'deliver' ? event.cause.message : undefined
+    const next = mark
+      ? append(run.lab.departures ? thinnedOut(series) : series, { atUs, label: mark, arrival })
+      : series
     return isEdgeTriggered && matchCount !== series.matchCount ? { ...next, matchCount } : next
   }
 }

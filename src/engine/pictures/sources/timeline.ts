@@ -29,8 +29,9 @@ import {
   type TimeAxis,
   type VerticalLine,
 } from '../shapes/spans.ts'
-import { axisFaultsOf, isMarkedAt, splitStrikes, stateWordOf } from '../strike.ts'
+import { axisFaultsOf, isMarkedAt, type StruckFault, splitStrikes } from '../strike.ts'
 import { nodeNamed, troubleLabelOf } from '../trouble.ts'
+import { labelOfLateArrival, markOfStrike, type RetryMark, retryMarksOf } from './timeline-faults.ts'
 import {
   createBarRecorder,
   createMarkRecorder,
@@ -60,7 +61,12 @@ interface Row {
   readonly bar: Recorder
   /** Whether a machine in fog can see anything of the row. */
   readonly isInSight: (run: RunView, page: PanelPageContext) => boolean
-  readonly marks: readonly { readonly sign: PointMark['sign']; readonly recorder: Recorder }[]
+  readonly marks: readonly {
+    readonly sign: PointMark['sign']
+    readonly recorder: Recorder
+    /** Whether it is the story's word for a crash of this node, such as `goes home`. */
+    readonly namesCrashOf: (node: NodeId, run: RunView) => boolean
+  }[]
   /** Whether it carries the marks of its owner's faults. */
   readonly marksFaults?: boolean
 }
@@ -122,6 +128,12 @@ const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: No
   }
 }
 
+const asksIfDown = (when: string | undefined, lab: Lab, wildcard: NodeId | undefined) => {
+  const atoms = when === undefined ? [] : atomsOf(parseCondition(replaceWildcardWithNode(when, wildcard), lab.names))
+  return (node: NodeId, run: RunView): boolean =>
+    atoms.some(atom => atom.type === 'is' && atom.is === 'down' && isInNodeSet(node, atom.nodes, run))
+}
+
 /** A row without a bar is in fog if all its marks are. */
 const compileSight = (
   row: RowDefinition,
@@ -152,6 +164,7 @@ const compileRows = (
     marks: marks.map((mark, index) => ({
       sign: mark.sign ?? 'event',
       recorder: createMarkRecorder(mark, lab, [...path, 'marks', index], node),
+      namesCrashOf: asksIfDown(mark.sign === 'note' ? mark.when : undefined, lab, node),
     })),
     isInSight: compileSight({ label, bar, marks }, lab, path, node),
     owner: node ?? ownerOfLabel(lab, label),
@@ -187,22 +200,48 @@ const rowInFog = (row: Row, run: RunView, page: PanelPageContext): SpanRow => ({
   isInFog: true,
 })
 
-/** An author's mark at the same moment says it better than that of a fault. */
-const marksOf = (row: Row, allSeries: SeriesByRecorder, run: RunView, page: PanelPageContext): readonly PointMark[] => {
-  const own = row.marks.flatMap(({ sign, recorder }): readonly PointMark[] =>
-    (allSeries.get(recorder) ?? EMPTY_SERIES).entries.map(({ atUs, label = BLANK }) => ({
-      atUs,
-      sign,
-      text: label.text,
-      tint: label.tint ?? (sign === 'ok' || sign === 'bad' ? sign : undefined),
-    })),
-  )
-  const ofFaults = (row.marksFaults ? (page.strikes ?? []) : [])
+/** What an experiment adds to the author's marks. */
+interface FaultMarks {
+  readonly strikes: readonly StruckFault[]
+  /** Those that go into the row of one of their nodes. */
+  readonly inRows: readonly StruckFault[]
+  readonly retries: readonly RetryMark[]
+}
+
+/**
+ * An author's mark at the same moment says it better than that of a fault or a retry. But the learner's kill must not
+ * pass for a crash of the story.
+ */
+const marksOf = (
+  row: Row,
+  allSeries: SeriesByRecorder,
+  run: RunView,
+  faults: FaultMarks,
+  axis: TimeAxis,
+): readonly PointMark[] => {
+  const characterUs = CHARACTER_SHARE * (axis.toUs - axis.fromUs - skippedUsBefore(axis.skips, axis.toUs))
+  const own = row.marks.flatMap(({ sign, recorder, namesCrashOf }): readonly PointMark[] => {
+    const kills = faults.strikes.filter(({ kind, nodes }) => kind === 'kill' && nodes.some(id => namesCrashOf(id, run)))
+    return (allSeries.get(recorder) ?? EMPTY_SERIES).entries.map(entry => {
+      const { atUs, label = BLANK } = entry
+      const kill = kills.find(({ fromUs }) => fromUs === atUs)
+      const tint = label.tint ?? (sign === 'ok' || sign === 'bad' ? sign : undefined)
+      const { text, shorter } = (label.text === '' && labelOfLateArrival(entry, faults.strikes, characterUs)) || label
+      return kill ? markOfStrike(kill, run) : { atUs, sign, text, shorter, tint }
+    })
+  })
+  const retries = faults.retries.filter(({ node, atUs }) => node === row.owner && !own.some(one => one.atUs === atUs))
+  const ofFaults = (row.marksFaults ? faults.inRows : [])
     .filter(strike => isMarkedAt([row.owner!], strike))
     .filter(({ fromUs }) => !own.some(({ atUs, sign }) => atUs === fromUs && sign !== 'event'))
-    .map((strike): PointMark => ({ atUs: strike.fromUs, sign: 'bad', text: stateWordOf(strike, run), tint: 'bad' }))
-  return [...own, ...ofFaults]
+    .map(strike => markOfStrike(strike, run))
+  return [...own, ...ofFaults, ...retries]
 }
+
+const withLength = ({ text }: TintedLabel, length: string, isOpen: boolean): TintedLabel =>
+  isOpen
+    ? { text: `${text} for ${length} so far`.trim(), shorter: [`${length} so far`] }
+    : { text: `${text} for ${length}`.trim() }
 
 const spanRow = (
   row: Row,
@@ -210,22 +249,25 @@ const spanRow = (
   run: RunView,
   pageContext: PanelPageContext,
   startUs: number,
+  marks: readonly PointMark[],
 ): SpanRow => ({
   label: headingOf(row, run, pageContext),
   isOptional: row.isOptional,
   bars: (allSeries.get(row.bar) ?? EMPTY_SERIES).entries.flatMap(({ atUs, label }, index, entries) => {
     const endUs = entries[index + 1]?.atUs
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US
-    if (label === undefined || isHidden) return []
+    // A page often stops just as a bar begins. If the learner's fault ends it at once, it must not leave a blank.
+    const isCutShort =
+      atUs > startUs && !entries[index + 1]?.label && pageContext.strikes?.some(({ fromUs }) => fromUs === endUs)
+    if (label === undefined || (isHidden && !isCutShort)) return []
     const toUs = endUs ?? run.nowUs
-    const text = row.formatLength ? `${label.text} for ${row.formatLength(toUs - atUs)}`.trim() : label.text
+    const isOpen = endUs === undefined
+    const { text, shorter } = row.formatLength ? withLength(label, row.formatLength(toUs - atUs), isOpen) : label
     // Thin bars run into each other, so a freeze would seem to last for the whole row.
     const isThin = row.isThin && !('isTrouble' in label)
-    return [{ text, tint: label.tint, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin }]
+    return [{ text, shorter, tint: label.tint, fromUs: atUs, toUs, isOpen, isThin }]
   }),
-  marks: marksOf(row, allSeries, run, pageContext)
-    .filter(({ atUs }) => atUs >= startUs)
-    .sort((a, b) => a.atUs - b.atUs),
+  marks: marks.filter(({ atUs }) => atUs >= startUs).sort((a, b) => a.atUs - b.atUs),
 })
 
 /** A what-if is read as a whole once it is over, so its axis grows where a page's would scroll. */
@@ -235,7 +277,7 @@ const axisOf = (
   allSeries: SeriesByRecorder,
   startUs: number,
   run: RunView,
-  { strikes = [] }: PanelPageContext,
+  { strikes, retries }: FaultMarks,
 ): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity, rules = [] } = definition
   const { nowUs, lab } = run
@@ -245,7 +287,7 @@ const axisOf = (
   const faults = strikes.map(({ fromUs }) => ({ atUs: fromUs }))
   const changesUs = [
     ...rules.map(({ atMs = 0 }) => atMs * 1000),
-    ...[...entries, ...faults, ...present].map(({ atUs }) => atUs),
+    ...[...entries, ...faults, ...retries, ...present].map(({ atUs }) => atUs),
   ]
   const pastUs = changesUs.filter(atUs => atUs > startUs && atUs <= nowUs)
   const outgrowsWindow = lab.departures && pastUs.some(atUs => atUs > startUs + windowMs * 1000)
@@ -327,8 +369,11 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Timeli
       const allSeries = hasFog ? seen : whole
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
-      const axis = { ...axisOf(definition, rows, allSeries, startUs, run, pageContext), countsHours }
-      const [inRows] = splitStrikes(markedNodes, pageContext)
+      const { strikes = [] } = pageContext
+      const [{ strikes: inRows = [] }] = splitStrikes(markedNodes, pageContext)
+      const retries = retryMarksOf(run, strikes).filter(({ node }) => rows.some(({ owner }) => owner === node))
+      const faults = { strikes, inRows, retries }
+      const axis = { ...axisOf(definition, rows, allSeries, startUs, run, faults), countsHours }
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text,
@@ -341,7 +386,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Timeli
               .map(row =>
                 hasFog && !row.isInSight(run, pageContext)
                   ? rowInFog(row, run, pageContext)
-                  : spanRow(row, allSeries, run, { ...pageContext, ...inRows }, startUs),
+                  : spanRow(row, allSeries, run, pageContext, startUs, marksOf(row, allSeries, run, faults, axis)),
               ),
             verticalLines: drawnRulesOf(verticalLines, allSeries, run),
             faults: axisFaultsOf(run, pageContext),

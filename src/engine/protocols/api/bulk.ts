@@ -304,4 +304,5 @@ export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, Bu
   view,
   manual,
   describe,
+  timerPurposes: { again: 'resend' },
 }

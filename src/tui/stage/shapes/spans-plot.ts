@@ -92,33 +92,37 @@ const widenOpenBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, them
   if (bar.isOpen && bar.text !== '' && !bar.note && right < plot.width) drawBar(plot, { ...placed, right }, top, theme)
 }
 
+/** As a last resort, a block holds its text without the blank at its end. */
+const squeezeIntoBlock = (
+  plot: PlotCanvas,
+  { bar, left, right, lines }: PlacedSpanBar,
+  top: number,
+  theme: Theme,
+): void => {
+  const fits = !bar.isThin && bar.text.trim() !== '' && lines.length === 1 && maxTextWidth(lines) + 1 === right - left
+  const chip = chipOfLabel({ text: lines[0]!, tint: bar.tint }, theme)
+  if (fits) plot.put(left, top, chip.text.slice(0, -1), chip.style)
+}
+
+interface PlacedMark {
+  readonly mark: PointMark
+  readonly x: number
+}
+
 const MAX_RARE_FAILURES = 3
 
 /** A few failures come last, or the successes in their columns would hide them all. */
-const inDrawingOrder = <Placed extends { readonly mark: PointMark }>(marks: readonly Placed[]): readonly Placed[] => {
+const inDrawingOrder = (marks: readonly PlacedMark[]): readonly PlacedMark[] => {
   const failures = marks.filter(({ mark }) => mark.sign === 'bad')
   return failures.length > MAX_RARE_FAILURES ? marks : [...marks.filter(one => !failures.includes(one)), ...failures]
 }
 
-export const drawBarSubrow = (
-  plot: PlotCanvas,
-  subrow: BarSubrow,
-  scale: SpansScale,
-  top: number,
-  height: number,
-  theme: Theme,
-): void => {
-  // All bars in a chart have the same height, so measure only the first.
-  const barHeight = subrow.placedBars[0]?.lines.length ?? 1
-  const yBelowBars = top + Math.min(height - 1, barHeight)
-  const marks = subrow.marks.flatMap(mark => {
-    const x = scale.columnOf(mark.atUs)
-    return x === undefined ? [] : [{ mark, x }]
-  })
-  const marksAbove = (text: string, left: number): typeof marks =>
+/** `annotate` writes a label near the columns from `left` to `right`, and returns whether it has found a place. */
+const createAnnotator = (plot: PlotCanvas, marks: readonly PlacedMark[], yBelowBars: number, theme: Theme) => {
+  const marksAbove = (text: string, left: number): readonly PlacedMark[] =>
     marks.filter(({ mark, x }) => left < x && x < left + stringWidth(text) && mark.text !== text && mark.text !== '')
-  const annotate = (label: TintedLabel | undefined, left: number, right: number, y: number): boolean => {
-    const text = sanitizeLine(label?.text ?? '')
+  const tryLabel = (label: TintedLabel, left: number, right: number, y: number): boolean => {
+    const text = sanitizeLine(label.text)
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
     const hasSpareRowBelow = yBelowBars > y
@@ -137,6 +141,49 @@ export const drawBarSubrow = (
     ]
     return candidatePlaces.some(([labelX, labelY, shown]) => plot.tryPut(labelX, labelY, { ...label, text: shown }))
   }
+  const annotate = (label: TintedLabel | undefined, left: number, right: number, y: number): boolean =>
+    label !== undefined &&
+    [label.text, ...(label.shorter ?? [])].some(text => tryLabel({ ...label, text }, left, right, y))
+  return { annotate, marksAbove }
+}
+
+/** A mark on a block has no free cell beside it, but the block may have room after its own text. */
+const annotateOnBlock = (
+  plot: PlotCanvas,
+  { mark, x }: PlacedMark,
+  { placedBars }: BarSubrow,
+  marks: readonly PlacedMark[],
+  y: number,
+  theme: Theme,
+): boolean => {
+  const placed = placedBars.find(({ bar, left, right }) => !bar.isThin && left < x && x < right)
+  if (mark.text === '' || !placed || !fitsText(placed)) return false
+  const text = sanitizeLine(mark.text)
+  const columns = stringWidth(text)
+  const first = placed.left + 1 + maxTextWidth(placed.lines) + MIN_BLANKS_BEFORE_NOTE
+  const isClear = (left: number): boolean =>
+    first <= left && left + columns < placed.right && marks.every(one => one.x < left - 1 || one.x > left + columns)
+  const left = [x + 2, x - columns - 1].find(isClear)
+  if (left !== undefined) plot.put(left, y, text, chipOfLabel(placed.bar, theme).style)
+  return left !== undefined
+}
+
+export const drawBarSubrow = (
+  plot: PlotCanvas,
+  subrow: BarSubrow,
+  scale: SpansScale,
+  top: number,
+  height: number,
+  theme: Theme,
+): void => {
+  // All bars in a chart have the same height, so measure only the first.
+  const barHeight = subrow.placedBars[0]?.lines.length ?? 1
+  const yBelowBars = top + Math.min(height - 1, barHeight)
+  const marks = subrow.marks.flatMap(mark => {
+    const x = scale.columnOf(mark.atUs)
+    return x === undefined ? [] : [{ mark, x }]
+  })
+  const { annotate, marksAbove } = createAnnotator(plot, marks, yBelowBars, theme)
   for (const placed of subrow.placedBars) {
     drawBar(plot, placed, top, theme)
     const point = placed.bar.pointUs === undefined ? undefined : scale.columnOf(placed.bar.pointUs)
@@ -160,12 +207,18 @@ export const drawBarSubrow = (
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)
   for (const placed of subrow.placedBars.toReversed())
-    if (!fitsText(placed) && !annotateBar(placed.bar, placed) && marks.every(({ x }) => x < placed.left))
-      widenOpenBar(plot, placed, top, theme)
+    if (!fitsText(placed) && !annotateBar(placed.bar, placed)) {
+      if (marks.every(({ x }) => x < placed.left || x >= placed.right)) squeezeIntoBlock(plot, placed, top, theme)
+      if (marks.every(({ x }) => x < placed.left)) widenOpenBar(plot, placed, top, theme)
+    }
   const labelledMarks = new Set<string>()
   const marksAboveLabels: typeof marks = []
   for (const { mark, x } of marks.toReversed()) {
-    if (labelledMarks.has(mark.sign + mark.text) || !annotate(mark, x, x + 1, markY)) continue
+    if (labelledMarks.has(mark.sign + mark.text)) continue
+    const isLabelled =
+      annotate(mark, x, x + 1, markY) ||
+      (yBelowBars === top && annotateOnBlock(plot, { mark, x }, subrow, marks, top, theme))
+    if (!isLabelled) continue
     labelledMarks.add(mark.sign + mark.text)
     if (yBelowBars > markY) marksAboveLabels.push(...marksAbove(mark.text, x))
   }

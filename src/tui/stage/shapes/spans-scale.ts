@@ -1,3 +1,4 @@
+import { fitLabel } from '#/engine/pictures/label.ts'
 import { type SpanBar, type SpansShape, skippedUsBefore, type TimeAxis } from '#/engine/pictures/shapes/spans.ts'
 import { sanitizeLine } from '#/tui/terminal/sanitize.ts'
 import { stringWidth } from '#/tui/terminal/width.ts'
@@ -56,11 +57,14 @@ export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: n
   const placedBars = new Map<SpanBar, PlacedSpanBar>()
   for (const bar of bars.filter(candidate => candidate.toUs >= fromUs && candidate.fromUs <= endUs)) {
     const left = column(bar.fromUs)
+    const right = Math.max(left + 1, column(bar.toUs))
+    // A shorter wording inside the bar comes first only if the whole one has no room on either side.
+    const room = Math.max(right - left, width - right, left + 1) - 2
     placedBars.set(bar, {
       bar: bar.toUs > endUs ? { ...bar, isOpen: true } : bar,
       left,
-      right: Math.max(left + 1, column(bar.toUs)),
-      lines: [sanitizeLine(bar.text)],
+      right,
+      lines: [sanitizeLine(fitLabel(bar, room).text)],
     })
   }
   const columnOf = (atUs: number): number | undefined => (atUs < fromUs || atUs > endUs ? undefined : column(atUs))

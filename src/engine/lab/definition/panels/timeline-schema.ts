@@ -41,7 +41,10 @@ const row = z.strictObject({
   bar: liveLabelSchema.optional().describe('A live label. A bar lasts for as long as it applies and stays the same.'),
   optional: z.boolean().optional().describe('Leaves the row out on a screen that is too low for all rows.'),
   thin: z.boolean().optional().describe('Draws the bars as lines.'),
-  timed: z.boolean().optional().describe('Adds the length of each bar to its text: `differ for 2.7 s`.'),
+  timed: z
+    .boolean()
+    .optional()
+    .describe('Adds the length of each bar to its text: `differ for 2.7 s`, with `so far` until it ends.'),
   marks: z
     .array(mark)
     .optional()
