@@ -5,7 +5,7 @@ import type { DesignChange } from '../changing/apply-changes.ts'
 import { aimedFaultSchema, daySchema, promiseSchema, stepPromiseSchema } from '../reading/demands-schema.ts'
 import { designSchema, flag } from '../reading/schema.ts'
 import { offerSchema } from './open/offer-schema.ts'
-import type { BoardSubject, RowKind } from './open/subject.ts'
+import { type BoardSubject, MAX_ABOUT_LENGTH, type RowKind } from './open/subject.ts'
 
 const json: z.ZodType<Json> = z.json()
 const text = z.string().trim().min(1)
@@ -15,7 +15,7 @@ const value = z.strictObject({
   id: z.union([word, z.int().min(0).transform(String)]).describe('One word, for the screen and for `--set`.'),
   label: text.max(9).exactOptional().describe('Its name on the screen, if that is not its id.'),
   about: text
-    .max(156)
+    .max(MAX_ABOUT_LENGTH)
     .exactOptional()
     .describe("What this value does. While it is chosen, the board shows this in place of the decision's text."),
   set: z
@@ -41,7 +41,7 @@ const value = z.strictObject({
 const decision = z.strictObject({
   id: word.describe('Its name for `--set`.'),
   label: text.max(16).describe('Its name on the screen.'),
-  about: text.max(156).describe('What it changes, without saying which value is right.'),
+  about: text.max(MAX_ABOUT_LENGTH).describe('What it changes, without saying which value is right.'),
   onlyWith: text
     .exactOptional()
     .describe('A part that an earlier decision adds. Without that part, the values change nothing and cost nothing.'),
@@ -53,7 +53,7 @@ const promise = z.union([...promiseSchema.options, ...stepPromiseSchema.options]
 const round = z.strictObject({
   id: word.describe('The name under which progress is saved.'),
   title: text.max(30).describe('Its name in the header.'),
-  demand: text.max(156).describe('What is new in this round.'),
+  demand: text.max(MAX_ABOUT_LENGTH).describe('What is new in this round.'),
   budget: z.number().min(0).describe('The most that a design may cost.'),
   opens: z
     .array(word)

@@ -78,3 +78,6 @@ export const stepLabelOf = ({ verb, name }: Pick<WrittenStep, 'verb' | 'name'>):
 
 /** The same for all the steps of one list. */
 export const listKeyOf = ({ path }: WrittenStep): string => path.slice(0, -1).join()
+
+/** The board keeps room for this long a text about the selected subject. */
+export const MAX_ABOUT_LENGTH = 156

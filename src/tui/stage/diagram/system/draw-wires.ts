@@ -10,19 +10,22 @@ import type { DiagramLayout, PlacedWire } from './layout.ts'
 import { ASCII_PATH, arrowheadOf, TROUBLE_SYMBOLS, toneOfWire, WIRE_LOOKS } from './symbols.ts'
 
 interface WireCell extends Point {
-  readonly bundle: unknown
+  readonly bundle: PlacedWire['bundle']
   mask: number
   readonly wires: number[]
 }
 
-const stepsOf = ({ points }: PlacedWire): readonly Point[] => {
-  const steps = [points[0]!]
-  for (const target of points)
-    for (let { x, y } = steps.at(-1)!; x !== target.x || y !== target.y; steps.push({ x, y })) {
-      x += Math.sign(target.x - x)
-      y += Math.sign(target.y - y)
+/** Every cell on the way through the wire's corners. */
+const pathOf = ({ points }: PlacedWire): readonly Point[] => {
+  let { x, y } = points[0]!
+  const path = [{ x, y }]
+  for (const corner of points)
+    while (x !== corner.x || y !== corner.y) {
+      x += Math.sign(corner.x - x)
+      y += Math.sign(corner.y - y)
+      path.push({ x, y })
     }
-  return steps
+  return path
 }
 
 /** Where two bundles cross, only the vertical line is drawn, so that a crossing never looks like a junction. */
@@ -30,7 +33,7 @@ export const wireCellsOf: (layout: DiagramLayout) => readonly WireCell[] = memoi
   ({ wires, width }: DiagramLayout) => {
     const cells = new Map<number, WireCell>()
     for (const [wire, placed] of wires.entries()) {
-      const steps = stepsOf(placed)
+      const steps = pathOf(placed)
       for (const [index, step] of steps.entries()) {
         const key = step.y * width + step.x
         const mask = index > 0 && index < steps.length - 1 ? directionMaskAt(steps, index) : HORIZONTAL_MASK
@@ -59,48 +62,49 @@ const glyphOf = (mask: number, wires: readonly SystemWire[], unicode: boolean): 
   return (isHeavy ? HEAVY_LINE_GLYPHS : WIRE_LOOKS[kind].lines).charAt(mask)
 }
 
-/** The direction along the row from the last of the points towards the others: 1 or -1. */
-const inwardOf = (points: readonly Point[]): number => Math.sign(points.at(-2)!.x - points.at(-1)!.x)
+/** The last of the points, and the direction along its row towards the others: 1 or -1. */
+const endOf = (points: readonly Point[]): Point & { readonly inward: number } => {
+  const { x, y } = points.at(-1)!
+  return { x, y, inward: Math.sign(points.at(-2)!.x - x) }
+}
 
+/** Where wires share a cell, the most urgent gives it its colour. */
+const drawLines = (canvas: Canvas, layout: DiagramLayout, wires: readonly SystemWire[], unicode: boolean): void => {
+  for (const cell of wireCellsOf(layout)) {
+    const sharing = cell.wires.map(index => wires[index]!)
+    const mostUrgent = sharing.reduce((a, b) => (urgencyOf(b) > urgencyOf(a) ? b : a))
+    canvas.text(cell.x, cell.y, glyphOf(cell.mask, sharing, unicode), toneOfWire(mostUrgent))
+  }
+}
+
+const drawArrowhead = (canvas: Canvas, wire: SystemWire, placed: PlacedWire, unicode: boolean): void => {
+  const { x, y, inward } = endOf(placed.startsAtHead ? placed.points.toReversed() : placed.points)
+  canvas.text(x, y, arrowheadOf(wire.kind, inward < 0, unicode), toneOfWire(wire))
+}
+
+/** The mark of trouble stands at the wire's last point, or beside the arrowhead if that is there. The label follows. */
+const drawLabel = (canvas: Canvas, wire: SystemWire, placed: PlacedWire, { detail }: DiagramLayout): void => {
+  const { x, y, inward } = endOf(placed.points)
+  const markX = placed.startsAtHead ? x : x + inward
+  if (wire.trouble) canvas.text(markX, y, TROUBLE_SYMBOLS[wire.trouble], ['bad', 'strong'])
+  const text = wireTextOf(wire, detail)
+  const padding = ' '.repeat(detail.padding)
+  const label = text && padding + text + padding
+  const labelX = inward > 0 ? markX + 1 : markX - stringWidth(label)
+  canvas.text(labelX, y, label, wire.isEvidence ? [toneOfWire(wire), 'strong'] : toneOfWire(wire))
+}
+
+/** The most urgent wire's marks are drawn last, so that nothing covers them. */
 export const drawWires = (
   canvas: Canvas,
   layout: DiagramLayout,
   wires: readonly SystemWire[],
   { unicode }: Theme,
 ): void => {
-  const mostUrgent = (indices: readonly number[]): SystemWire =>
-    indices.map(index => wires[index]!).reduce((a, b) => (urgencyOf(b) > urgencyOf(a) ? b : a))
-  const cells = wireCellsOf(layout)
-  for (const { x, y, mask, wires: indices } of cells)
-    canvas.text(
-      x,
-      y,
-      glyphOf(
-        mask,
-        indices.map(index => wires[index]!),
-        unicode,
-      ),
-      toneOfWire(mostUrgent(indices)),
-    )
-  for (const index of [...wires.keys()].sort((a, b) => urgencyOf(wires[a]!) - urgencyOf(wires[b]!))) {
-    const [wire, { points, startsAtHead }] = [wires[index]!, layout.wires[index]!]
-    const toHead = startsAtHead ? points.toReversed() : points
-    canvas.text(
-      toHead.at(-1)!.x,
-      toHead.at(-1)!.y,
-      arrowheadOf(wire.kind, inwardOf(toHead) < 0, unicode),
-      toneOfWire(wire),
-    )
-    const [{ x: end, y }, inward] = [points.at(-1)!, inwardOf(points)]
-    const x = startsAtHead ? end : end + inward
-    if (wire.trouble) canvas.text(x, y, TROUBLE_SYMBOLS[wire.trouble], ['bad', 'strong'])
-    const [text, blank] = [wireTextOf(wire, layout.detail), ' '.repeat(layout.detail.padding)]
-    const label = text && blank + text + blank
-    canvas.text(
-      inward > 0 ? x + 1 : x - stringWidth(label),
-      y,
-      label,
-      wire.isEvidence ? [toneOfWire(wire), 'strong'] : toneOfWire(wire),
-    )
+  drawLines(canvas, layout, wires, unicode)
+  const placedWires = wires.map((wire, index) => ({ wire, placed: layout.wires[index]! }))
+  for (const { wire, placed } of placedWires.sort((a, b) => urgencyOf(a.wire) - urgencyOf(b.wire))) {
+    drawArrowhead(canvas, wire, placed, unicode)
+    drawLabel(canvas, wire, placed, layout)
   }
 }

@@ -10,7 +10,7 @@ export interface PlacedWire {
   readonly points: readonly Point[]
   readonly startsAtHead: boolean
   /** Wires of one bundle may share cells. Those of different bundles only cross. */
-  readonly bundle: unknown
+  readonly bundle: object
 }
 
 export interface DiagramLayout {
