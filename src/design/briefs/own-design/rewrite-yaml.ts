@@ -7,12 +7,17 @@ import { isSameJson, type Json } from '#/engine/kernel/json.ts'
 import type { DefinitionPath as Path } from '#/engine/lab/definition/lab-error.ts'
 import { copyEntry, indentRest, insertEntry, isFlow, keysAt, removeEntry, replaceValue, unfold } from './yaml-edits.ts'
 
-/** The file's style of writing, which new text follows. */
+/** The file's style of writing, which new text follows. A wrong guess changes only the look of that text. */
 const styleOf = (text: string) => ({
+  /** The file opens with `{ "`. */
   isJson: /^\s*\{\s*"/.test(text),
+  /** It writes `timeoutMs: 2s` for 2000. */
   hasUnits: /Ms:\s\d+ ?(s|min|h)\b/.test(text),
+  /** What stands inside braces: nothing in `{a: 1}`, and a space in `{ a: 1 }`. */
   padding: /\{\w/.test(text) ? '' : ' ',
+  /** The dash of its first list item, with the spaces after it. */
   dash: /^ *(- +)/m.exec(text)?.[1] ?? '- ',
+  /** How much further than `steps:` the items under it are indented. */
   listIndent: /^( *)steps:.*\n\1( *)[-#]/m.exec(text)?.[2] ?? '  ',
 })
 
@@ -38,10 +43,11 @@ const printValue = (original: Original, value: unknown, key = ''): string => {
   const { isJson, hasUnits, padding } = original.style
   if (hasUnits && key.endsWith('Ms') && Number(value) % 1000 === 0) return `${Number(value) / 1000}s`
   if (!isObject(value)) return isJson ? JSON.stringify(value) : stringify(value).trimEnd()
+  const isBlock = needsBlock(original, value)
   const entries = Object.entries(value).map(([name, child]) =>
-    Array.isArray(value) ? printItem(original, child) : printPair(original, name, child),
+    Array.isArray(value) ? printItem(original, child, isBlock) : printPair(original, name, child),
   )
-  if (needsBlock(original, value)) return entries.join('\n')
+  if (isBlock) return entries.join('\n')
   return Array.isArray(value) ? `[${entries.join(', ')}]` : `{${padding}${entries.join(', ')}${padding}}`
 }
 
@@ -52,16 +58,18 @@ const printPair = (original: Original, key: string, value: unknown): string => {
     : `${name}: ${printed}`
 }
 
-/** A step that has moved is edited where it stood, and copied from there. */
-const printItem = (original: Original, item: unknown): string => {
-  const path = original.origins.get(item)
-  if (path !== undefined) {
-    const edited = update(original, original.text, path, valueAt(original.value, path), item)
-    return copyEntry(edited, path.slice(0, -1), Number(path.at(-1)))
-  }
+/** A step that has moved is edited where it stood, and copied from there, so that it keeps its comments. */
+const copyStep = (original: Original, step: unknown, origin: Path): string => {
+  const edited = update(original, original.text, origin, valueAt(original.value, origin), step)
+  return copyEntry(edited, origin.slice(0, -1), Number(origin.at(-1)))
+}
+
+const printItem = (original: Original, item: unknown, isInBlock: boolean): string => {
+  const origin = original.origins.get(item)
+  const printed = origin ? copyStep(original, item, origin) : printValue(original, item)
+  const hasDash = origin !== undefined && !isFlow(original.text, origin.slice(0, -1))
   const { dash } = original.style
-  const printed = printValue(original, item)
-  return needsBlock(original, item) ? dash + indentRest(printed, ' '.repeat(dash.length)) : printed
+  return isInBlock && !hasDash ? dash + indentRest(printed, ' '.repeat(dash.length)) : printed
 }
 
 const updateMap = (original: Original, text: string, path: Path, before: object, after: object): string => {
@@ -79,23 +87,31 @@ const updateMap = (original: Original, text: string, path: Path, before: object,
   return edited
 }
 
+type Fate = 'added' | 'removed' | 'kept'
+
+/** One for each item of the two lists, merged as in a diff. */
+const fatesOf = (before: unknown[], after: unknown[]): readonly Fate[] =>
+  diffArrays(before, after).flatMap(({ added, removed, count }) =>
+    Array<Fate>(count).fill(added ? 'added' : removed ? 'removed' : 'kept'),
+  )
+
 const updateList = (original: Original, text: string, path: Path, before: unknown[], after: unknown[]): string => {
   // A step is known by its origin, a promise by its sentence, and a name by itself.
   const identityOf = (item: unknown): unknown => {
     const origin = original.origins.get(item)
     return origin ? valueAt(original.value, origin) : (fieldsOf(item).says ?? item)
   }
-  // One row for each item, which is added, removed or kept.
-  const rows = diffArrays(before.map(identityOf), after.map(identityOf)).flatMap(run => run.value.map(() => run))
+  const fates = fatesOf(before.map(identityOf), after.map(identityOf))
+  const isBlock = !isFlow(text, path)
   const olds = [...before]
   const news = [...after]
   let edited = text
-  for (const [index, { added, removed }] of rows.entries())
-    if (added) edited = insertEntry(edited, path, index, printItem(original, news.shift()))
-    else if (removed) olds.shift()
+  for (const [index, fate] of fates.entries())
+    if (fate === 'added') edited = insertEntry(edited, path, index, printItem(original, news.shift(), isBlock))
+    else if (fate === 'removed') olds.shift()
     else edited = update(original, edited, [...path, index], olds.shift(), news.shift())
   // The removals come last, so that a new item always has a neighbour to line up with.
-  return rows.reduceRight((rest, { removed }, index) => (removed ? removeEntry(rest, path, index) : rest), edited)
+  return fates.reduceRight((rest, fate, index) => (fate === 'removed' ? removeEntry(rest, path, index) : rest), edited)
 }
 
 /** `text` has `before` at `path`, and the result has `after` there. */
