@@ -3,7 +3,7 @@ import type { TextFile } from '#/files/read-content-file.ts'
 import { parseYamlFile, type YamlFile } from '#/files/yaml-file.ts'
 import { mapValues } from './map-values.ts'
 
-const LIST_OF_TASKS = /^\s*["']?(goals|predictions)["']?\s*:/m
+const LIST_OF_TASKS = /^[\s{]*["']?(goals|predictions)["']?\s*:/m
 
 /** Up to 1.9.0, a retired task could name its place in the lab's list. */
 const withoutPosition = (task: unknown): unknown => {
