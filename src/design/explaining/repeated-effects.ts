@@ -45,7 +45,9 @@ const causeAtGuard = (run: DesignRun, trace: RequestTrace, guard: Step, repeat: 
   const savedBefore = saves
     .flatMap(save => (save.target === guard.target ? callsFor(trace, save) : []))
     .filter(call => answerOf(call) === 'ok' && check && call.finished && call.finished.index < check.sent.index)
+  // The check was right when it was made, because the record came only after it.
   if (check === undefined || savedBefore.length === 0) return atStep('check-then-record', repeat.step)
+  // From here on, the record was there, and the check has missed it.
   const [id] = idsInCall(check)
   if (id && !savedBefore.flatMap(idsInCall).includes(id)) return atStep('retry-without-key', repeat.step)
   if (noteOf(check, NOTE_TEXTS.cacheHit)) return { mechanism: 'stale-cache', part: guard.at, step: guard }
@@ -63,28 +65,73 @@ const areAlternatives = (steps: readonly Step[]): boolean =>
     .flatMap(failuresBefore)
     .some(failed => steps.some(step => step === failed || flatten(failed.steps).includes(step)))
 
-/** For steps of one name that took effect more than once. */
+/** A step that has taken effect, and the calls that did so again. */
+interface Repetition {
+  readonly run: DesignRun
+  readonly trace: RequestTrace
+  readonly step: Step
+  readonly first: StepSpan
+  /** The later calls of the same step. */
+  readonly again: readonly StepSpan[]
+  /** The first of those that comes from a repeat of the whole request or job, and not from a retry of this step. */
+  readonly repeat: StepSpan | undefined
+  /** A later step of the same name. */
+  readonly namesake: Step | undefined
+}
+
+type Rule = (repetition: Repetition) => Diagnosis | undefined
+
+/** A client sends its order again under a new id, so that nobody can recognise it. */
+const repeatedUnderNewId: Rule = ({ step, first, again, repeat }) => {
+  const hasNewId = again.some(call => idsInCall(call)[0] !== idsInCall(first)[0])
+  const passesIdOn = step.action !== 'invoke' || step.key
+  return repeat && hasNewId && passesIdOn ? atStep('retry-without-key', step) : undefined
+}
+
+/** Each of two steps charges the card once, such as a call and its fallback. */
+const doneByTwoSteps: Rule = ({ step, again, namesake }) => {
+  const countsOnce = again.length === 0 || sendsKey(step) || (step.action === 'save' && step.unique)
+  if (!namesake || !countsOnce) return undefined
+  return atStep(areAlternatives([step, namesake]) ? 'fallback-repeats' : 'repeated-step', step)
+}
+
+/** A check for "done already" lets the repeat through. */
+const passedGuard: Rule = ({ run, trace, step, first, repeat }) => {
+  const guard = repeat && guardOf(trace, step, first, repeat)
+  return guard && causeAtGuard(run, trace, guard, repeat)
+}
+
+/** The check was wrong, for example because it read a replica that lags. */
+const misledGuard: Rule = repetition => {
+  const diagnosis = passedGuard(repetition)
+  return diagnosis?.mechanism === 'check-then-record' ? undefined : diagnosis
+}
+
+/** The database takes a second record for the same order. */
+const savedWithoutConstraint: Rule = ({ step }) =>
+  savesDuplicates(step) ? atStep('no-unique-constraint', step) : undefined
+
+/** The queue hands a job to a second worker while the first is still at it. */
+const redeliveredEarly: Rule = ({ run, step, first }) => {
+  const delivery = chainTo(first).findLast(({ kind }) => kind === 'delivery')
+  return delivery && outcomeOf(first) === 'ok' && wasRedeliveredEarly(run, first)
+    ? { mechanism: 'early-redelivery', part: delivery.from.part, step }
+    : undefined
+}
+
+/** The first that applies is the cause. A repeat can slip between any check and its record, so that rule comes last. */
+const RULES = [repeatedUnderNewId, doneByTwoSteps, misledGuard, savedWithoutConstraint, redeliveredEarly, passedGuard]
+
+/** For steps of one name that took effect more than once. If no rule applies, a call was retried without a key. */
 export const causeOfRepeat = (run: DesignRun, trace: RequestTrace, steps: readonly Step[]): Diagnosis => {
   const [earliest, ...later] = steps
     .flatMap(step => callsFor(trace, step).flatMap(call => (tookEffect(call) ? { call, step } : [])))
     .sort((a, b) => a.call.sent.index - b.call.sent.index)
-  if (earliest === undefined) return atStep('call-without-key', steps[0] as Step)
+  if (earliest === undefined) return atStep('call-without-key', steps[0]!)
   const { step, call: first } = earliest
   const again = later.flatMap(each => (each.step === step ? each.call : []))
-  // Unlike a retry of this step alone, this comes from a repeat of the whole request or job.
   const repeat = again.find(({ parent }) => parent !== first.parent)
-  const hasNewId = again.some(call => idsInCall(call)[0] !== idsInCall(first)[0])
-  if (repeat && hasNewId && (step.action !== 'invoke' || step.key)) return atStep('retry-without-key', step)
-  const other = later.find(each => each.step !== step)?.step
-  const countsOnce = again.length === 0 || sendsKey(step) || (step.action === 'save' && step.unique)
-  if (other && countsOnce) return atStep(areAlternatives([step, other]) ? 'fallback-repeats' : 'repeated-step', step)
-  const guard = repeat && guardOf(trace, step, first, repeat)
-  const atGuard = guard && causeAtGuard(run, trace, guard, repeat)
-  // A repeat can slip between any check and its record, so that is the cause only if nothing more specific is.
-  if (atGuard && atGuard.mechanism !== 'check-then-record') return atGuard
-  if (savesDuplicates(step)) return atStep('no-unique-constraint', step)
-  const delivery = chainTo(first).findLast(({ kind }) => kind === 'delivery')
-  if (delivery && outcomeOf(first) === 'ok' && wasRedeliveredEarly(run, first))
-    return { mechanism: 'early-redelivery', part: delivery.from.part, step }
-  return atGuard ?? atStep('call-without-key', step)
+  const namesake = later.find(each => each.step !== step)?.step
+  const diagnoses = RULES.values().map(rule => rule({ run, trace, step, first, again, repeat, namesake }))
+  return diagnoses.find(Boolean) ?? atStep('call-without-key', step)
 }
