@@ -56,7 +56,7 @@ const breakInSandbox = (state: AtlasSystemScreenState, _: unknown, letter: strin
   const { lab } = state.simulatedSystem.partitioned.session
   // The list replaces the look ahead with which a sandbox opens.
   const fresh = { ...initialSandboxState(lab, {}, { tasks: tasksOf(lab.goals) }), work: null }
-  const { state: sandbox, ...rest } = startWork(actOnLab(fresh, letter), fresh)
+  const { state: sandbox, ...rest } = startWork(fresh, actOnLab(fresh, letter))
   return { ...rest, state, opens: { kind: 'sandbox', state: sandbox } }
 }
 

@@ -342,7 +342,7 @@ const finish = (transition: SandboxTransition): SandboxTransition => {
 }
 
 /** Does the first slice of a key's work, and leaves the rest to the ticks. */
-export const startWork = (result: KeyWork<SandboxTransition>, state: SandboxState): SandboxTransition => {
+export const startWork = (state: SandboxState, result: KeyWork<SandboxTransition>): SandboxTransition => {
   const work = new SharedWork(resultOfKey<SandboxTransition>(result))
   work.advance()
   return withTicksSaved(state, work.result ? finish(work.result) : { state: { ...state, work } })
@@ -353,7 +353,11 @@ export const SANDBOX_KEYS: KeyTable<SandboxState, SandboxTransition> = [
   waitingWhile(
     ({ work }) => work !== null,
     [
-      within(state => (state.work ? { ...state, work: null } : state), WORKING_KEYS, startWork),
+      within(
+        state => (state.work ? { ...state, work: null } : state),
+        WORKING_KEYS,
+        (result, state) => startWork(state, result),
+      ),
       {
         ...TAB,
         when: tabKeyDestinationInSandbox,
