@@ -1,8 +1,8 @@
 // What a design gives up for its choices. A choice that has no effect has no drawback either.
 import { memoizeLast } from '#/engine/kernel/memoize-last.ts'
 import { LabError } from '#/engine/lab/definition/lab-error.ts'
-import { distantLinksOf } from '../compiling/compile-plan.ts'
 import { eventCostMsOf, setupOf } from '../compiling/machine-setup.ts'
+import { distantLinksOf } from '../compiling/timing.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { designErrorsOf, throwFirst } from '../reading/validate-design.ts'

@@ -3,7 +3,7 @@
 
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { sum } from '#/engine/kernel/sum.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import { type Demands, freshMsOf, isAboutReads } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
 import { type Machine, servesStaleReads } from '../reading/parts.ts'

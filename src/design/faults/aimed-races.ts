@@ -1,6 +1,6 @@
 // Runs in which two customers change the same list, or want the last item. A single request cannot expose such a race.
 import type { Sliced } from '#/engine/kernel/sliced.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import type { Machine } from '../reading/parts.ts'
 import { type DesignPlan, requestOf, stepsThat } from '../reading/plan.ts'
 import { isListStep, type ListStep, type Step } from '../reading/steps.ts'

@@ -1,7 +1,7 @@
 // An app server that freezes keeps the value that it has, and delivers it when it thaws, however old it is by then.
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { HOUR_MS } from '#/engine/kernel/time.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import type { DesignPlan } from '../reading/plan.ts'
 import type { ReadAndWrite } from '../reading/promised-steps.ts'
 import { carrierOf, withAncestors } from '../reading/steps.ts'

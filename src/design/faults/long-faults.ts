@@ -4,7 +4,7 @@
 import { groupBy } from '#/engine/kernel/group-by.ts'
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { MINUTE_MS, SECOND_MS } from '#/engine/kernel/time.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import type { DataPromise, Day, Demands } from '../reading/demands.ts'
 import { type DesignPlan, patienceMsOf, requestOf } from '../reading/plan.ts'
 import { longestMsOf, longestWorkMsOf } from '../reading/step-times.ts'

@@ -1,7 +1,7 @@
 // The long faults that can keep a write from a later read: a stalled replica, a partition, or a frozen server.
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { nearestFirst, spreadsReads } from '../compiling/app-steps.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import { type Demands, freshMsOf, isAboutReads } from '../reading/demands.ts'
 import { hasNoPrimary, type Machine } from '../reading/parts.ts'
 import { type DesignPlan, patienceMsOf, requestOf } from '../reading/plan.ts'

@@ -1,5 +1,5 @@
 // The reads with which a run checks a promise about freshness, on top of its other requests.
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import { type DataPromise, type Day, isDerived, type ReadPromise } from '../reading/demands.ts'
 import { type DesignPlan, requestOf } from '../reading/plan.ts'
 import { readsOf, writesOf } from '../reading/promised-steps.ts'

@@ -1,8 +1,8 @@
 // The acts that slow a part down, or make its replicas lag.
 import { msToUs } from '#/engine/kernel/time.ts'
 import type { LinkSpec } from '#/engine/sim/spec.ts'
-import { latencyOf } from '../compiling/compile-plan.ts'
 import { burstOf } from '../compiling/machine-setup.ts'
+import { latencyOf } from '../compiling/timing.ts'
 import { type Day, isDerived } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
 import { type App, countsReplication, hasPrimaryAndReplicas, type Machine, type Part } from '../reading/parts.ts'

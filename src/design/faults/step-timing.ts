@@ -1,5 +1,5 @@
 import type { Sliced } from '#/engine/kernel/sliced.ts'
-import { openingMsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import type { DesignPlan } from '../reading/plan.ts'
 import type { Step } from '../reading/steps.ts'
 import { copiesOf } from '../running/records.ts'

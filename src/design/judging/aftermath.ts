@@ -2,7 +2,7 @@
 // came back by itself.
 import { maxBy } from '#/engine/kernel/sum.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
-import { openingMsOf, openingUsOf } from '../compiling/compile-plan.ts'
+import { openingMsOf, openingUsOf } from '../compiling/timing.ts'
 import { periodOf } from '../faults/day-cues.ts'
 import { derivedFaultOf, subjectsOf } from '../reading/demands.ts'
 import type { DesignRun } from '../running/run-scenario.ts'

@@ -3,7 +3,8 @@
 
 import type { Sliced } from '#/engine/kernel/sliced.ts'
 import { NOTE_TEXTS } from '#/engine/kernel/trace-texts.ts'
-import { openingMsOf, STRATEGY_NAMES } from '../compiling/compile-plan.ts'
+import { STRATEGY_NAMES } from '../compiling/failing-machines.ts'
+import { openingMsOf } from '../compiling/timing.ts'
 import { firstTraceOf, rehearse } from '../faults/aimed-scenario.ts'
 import { after, ON_COMPLETION, pause, resume, send, setStrategy } from '../faults/scenario.ts'
 import type { Part } from '../reading/parts.ts'

@@ -3,7 +3,7 @@
 import { lookup } from '#/engine/kernel/lookup.ts'
 import { msToUs } from '#/engine/kernel/time.ts'
 import { startWorkloads } from '#/engine/lab/run/workloads.ts'
-import { openingUsOf } from '../compiling/compile-plan.ts'
+import { openingUsOf } from '../compiling/timing.ts'
 import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
 import type { ScenarioAct, SendAct } from '../faults/scenario.ts'
 import { type Day, derivedFaultOf, isAimed, isDerived } from '../reading/demands.ts'

@@ -1,6 +1,6 @@
 import { appStepsOf } from '#/design/compiling/app-steps.ts'
-import { distantLinksOf, LOCAL_LATENCY_MS } from '#/design/compiling/compile-plan.ts'
 import { setupOf } from '#/design/compiling/machine-setup.ts'
+import { distantLinksOf, LOCAL_LATENCY_MS } from '#/design/compiling/timing.ts'
 import type { Machine } from '#/design/reading/parts.ts'
 import { type DesignPlan, partOf, requestOf } from '#/design/reading/plan.ts'
 import { planOf } from '#/design/reading/resolve-plan.ts'

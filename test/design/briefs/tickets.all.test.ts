@@ -9,7 +9,7 @@ import {
 } from '#/design/briefs/brief.ts'
 import { formatChoices } from '#/design/briefs/choices.ts'
 import { findFix } from '#/design/briefs/find-fix.ts'
-import { openingMsOf } from '#/design/compiling/compile-plan.ts'
+import { openingMsOf } from '#/design/compiling/timing.ts'
 import { diagnose } from '#/design/explaining/diagnose.ts'
 import { AIMED_DAY } from '#/design/faults/aimed-scenario.ts'
 import { after, type Cue, send } from '#/design/faults/scenario.ts'

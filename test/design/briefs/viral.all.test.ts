@@ -3,7 +3,7 @@ import { challengeOf, costOf, designOf, isWithinBudget, knownDesignsOf } from '#
 import { formatChoices } from '#/design/briefs/choices.ts'
 import { drawbacksOf } from '#/design/briefs/drawbacks.ts'
 import { findFix } from '#/design/briefs/find-fix.ts'
-import { latencyOf } from '#/design/compiling/compile-plan.ts'
+import { latencyOf } from '#/design/compiling/timing.ts'
 import { AIMED_DAY } from '#/design/faults/aimed-scenario.ts'
 import { after, send } from '#/design/faults/scenario.ts'
 import { breachesOf } from '#/design/judging/audit.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openingMsOf } from '#/design/compiling/compile-plan.ts'
+import { openingMsOf } from '#/design/compiling/timing.ts'
 import { explainDay } from '#/design/explaining/explain-day.ts'
 import { judgeDay } from '#/design/judge-design.ts'
 import { daySchema } from '#/design/reading/demands-schema.ts'
