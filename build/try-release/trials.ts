@@ -124,7 +124,7 @@ const wineTrial: Trial = {
     const sandbox = createWineSandbox(scratch)
     const install = ['npm', 'install', '--global', '--offline', '--prefix', 'C:\\npm global', tarball]
     expectExit(0, install.join(' '), runInWine(sandbox, ['cmd', '/c', ...install]))
-    // The cmd.exe of Wine 8 ends the .cmd files that npm writes before they start the program, so Node is called here.
+    // Node is called directly, so that the trial does not depend on how Wine's cmd.exe runs the .cmd files of npm.
     const node = (args: readonly string[], input?: string) => runInWine(sandbox, ['node.exe', ...args], input)
     const script = 'C:\\npm global\\node_modules\\netsplit\\bin\\netsplit.js'
     smokeTest((args, input) => node([script, ...args], input), sandbox.cwd, release.version)

@@ -38,5 +38,7 @@ export const createWineSandbox = (scratch: string): Sandbox => {
   const sandbox = { cwd: host.cwd, env }
   // Node refuses to start on Windows 7, which older versions of Wine claim to be.
   expectExit(0, 'winecfg', runInWine(sandbox, ['winecfg', '-v', 'win10']))
+  if (runInWine(sandbox, ['node.exe', '-e', '0']).status !== 0)
+    throw new Skip('this Wine cannot start Node; set WINE to a newer one, because V8 crashes under Wine 8')
   return sandbox
 }
