@@ -21,7 +21,8 @@ export class Skip extends Error {}
 export const TIMEOUT_MS = 20 * 60_000
 
 /** The variables of `npm run` would point another npm at this project, and the others at the user's own files. */
-const DROPPED = /^(npm_(?!config_(registry|cafile|(https_|no)?proxy)$)|NODE$|XDG_|NETSPLIT_|PNPM_HOME$|BUN_INSTALL)/i
+const DROPPED =
+  /^(npm_(?!config_(registry|cafile|(https_|no)?proxy)$)|NODE$|INIT_CWD$|XDG_|NETSPLIT_|PNPM_HOME$|BUN_INSTALL)/i
 
 /** Creates a sandbox under `scratch`. The folders in `path` come first on its PATH. */
 export const createSandbox = (scratch: string, path: readonly string[] = []): Sandbox => {
