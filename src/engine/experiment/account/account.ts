@@ -10,8 +10,8 @@ import type { RunView } from '#/engine/lab/run/run-view.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '#/engine/lab/story/story.ts'
 import { describeSkippedMove } from '#/engine/player/refusals.ts'
 import { type ExperimentPlan, logEntryOf, requestsIn, type TimedAct } from '../plan.ts'
-import type { AccountFact } from './fact.ts'
-import { fold } from './folding.ts'
+import { type AccountFact, eventAt } from './fact.ts'
+import { type Entry, fold } from './folding.ts'
 import { requestNameOf } from './request-names.ts'
 import { selectFacts, selectLines, sliceByIndex } from './selection.ts'
 import { type AccountLine, tellEntry } from './words.ts'
@@ -47,6 +47,14 @@ const isSamePassage = (a: Passage, b: Passage): boolean =>
 /** Keyed by a section's action, or by the baseline for the opening. A frame usually changes only the last section. */
 const toldPassages = new WeakMap<TimedAct | Baseline, Passage & { readonly told: readonly AccountLine[] }>()
 
+/** Under the learner's fault, one that the story makes would read as its consequence. */
+const withStorysFaultMarked = (entry: Entry, run: RunView): Entry => {
+  if (entry.kind !== 'line' || entry.line.kind !== 'action') return entry
+  const cause = eventAt(entry.line.index, run)?.cause
+  if (cause?.type !== 'act' || !['crash', 'cut', 'pause'].includes(cause.kind)) return entry
+  return { ...entry, line: { ...entry.line, text: entry.line.text.replace(/\.?$/, ' (part of the story)$&') } }
+}
+
 const tellPassage = (
   owner: TimedAct | Baseline,
   passage: Passage,
@@ -55,8 +63,9 @@ const tellPassage = (
 ): readonly AccountLine[] => {
   const known = toldPassages.get(owner)
   if (known && isSamePassage(known, passage)) return known.told
+  const followsFault = 'kind' in owner && (owner.kind === 'fault' || owner.kind === 'drop')
   const told = fold(passage.lines, passage.facts, run).flatMap(entry =>
-    tellEntry(entry, run, requestNameOf(entry, run, baseline)),
+    tellEntry(followsFault ? withStorysFaultMarked(entry, run) : entry, run, requestNameOf(entry, run, baseline)),
   )
   toldPassages.set(owner, { ...passage, told })
   return told

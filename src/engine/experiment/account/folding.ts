@@ -266,7 +266,8 @@ const withEffects = (entries: readonly Entry[], effects: readonly EffectFact[]):
       (all, fact) => {
         // These explain a machine's line or a request's, from which a finding would part them.
         const comesEarly =
-          fact.effect.kind === 'survived' || (fact.effect.kind === 'silence' && fact.effect.result === 'takeover')
+          fact.effect.kind === 'survived' ||
+          (fact.effect.kind === 'silence' && ['takeover', 'later takeover'].includes(fact.effect.result))
         const next = all.findIndex(
           entry => placeOf(entry) > fact.index - Number(comesEarly && lineOf(entry)?.kind === 'finding'),
         )

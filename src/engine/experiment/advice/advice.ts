@@ -37,7 +37,7 @@ const hasWaitingDrop = ({ scene, plan, run }: AtRest): boolean =>
 /** What is still to come at rest, which no line of the story tells. */
 const describeUnfinished = (now: AtRest): string | null => {
   const { plan, run } = now
-  if (hasWaitingDrop(now)) return 'That message has not been sent yet. It will be dropped when it is.'
+  if (hasWaitingDrop(now)) return 'The message that you chose will be dropped as soon as it is sent.'
   if (run.history.some(op => isAwaitingReply(op) && !hasWorkload(run.lab, op.client))) return describeOpenRequests(run)
   const act = plan.acts.at(-1)
   const askers = act ? askersOf(act, run) : []

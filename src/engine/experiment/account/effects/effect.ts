@@ -91,7 +91,10 @@ export type FaultEffect = {
       readonly peer: NodeId
       readonly lengthUs: number
       readonly reaction: 'election' | 'suspicion' | 'other'
-      readonly result: 'takeover' | 'no majority' | 'open'
+      /** A `later takeover` comes only after further elections. */
+      readonly result: 'takeover' | 'later takeover' | 'no majority' | 'open'
+      /** It may have crashed in the story, beside the learner's cut or drop. */
+      readonly isPeerDown: boolean
       readonly obstacle: OwnObstacle
     }
   /** `message` restarts the TTL of its receiver's entry for `node`, which the learner has killed. */

@@ -81,6 +81,8 @@ const missedWriteOf = (note: NodeNote, comparison: Comparison, restUs: number): 
   const { obstacle } = lack
   // The loss of the request itself needs no retelling.
   if (obstacle.kind !== 'dead' && obstacle.message.from === write.client) return []
+  // The write would not be there yet anyway, and no message that carries it has been lost.
+  if (event.atUs > restUs && obstacle.kind !== 'dead' && obstacle.message.sentUs < write.invokedUs) return []
   const later = applicationOf(node, write, run)?.event
   const message = later && deliveriesIn(run).get(later.index)
   const isStillBroken = (us: number): boolean =>

@@ -40,6 +40,7 @@ const silenceAfter = (
     lengthUs: atUs - handled!.atUs,
     reaction,
     result: 'open',
+    isPeerDown: run.statusAt(peer, atUs) === 'down',
     obstacle,
   }
 }
@@ -56,9 +57,13 @@ export const silencesOf = (comparison: Comparison): readonly EffectFact[] => {
   const takeovers = TAKEOVER_NOTES.flatMap(run.notesOf).sort((a, b) => a.event.index - b.event.index)
   const explained = takeovers.flatMap(({ node, event }, at) => {
     const since = silences.filter(({ atUs }) => atUs <= event.atUs && atUs > (takeovers[at - 1]?.event.atUs ?? 0))
-    const { effect } = since.findLast(one => one.effect.node === node) ?? {}
+    const silence = since.findLast(one => one.effect.node === node)
     const isFirst = takeovers.find(one => one.node === node && one.event.index > start.index)?.event === event
-    return effect && isFirst ? effectAt(event.index, { ...effect, result: 'takeover' }) : []
+    if (!silence || !isFirst) return []
+    const hasStoodAgain = run
+      .notesOf(NOTE_TEXTS.startsElection)
+      .some(note => note.node === node && note.event.atUs > silence.atUs && note.event.index < event.index)
+    return effectAt(event.index, { ...silence.effect, result: hasStoodAgain ? 'later takeover' : 'takeover' })
   })
   const isTold = ({ node, reaction }: Silence): boolean => {
     const text = reaction === 'election' ? NOTE_TEXTS.startsElection : NOTE_TEXTS.suspect

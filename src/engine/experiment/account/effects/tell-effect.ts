@@ -86,10 +86,15 @@ const tellDoubt = (how: Survival, lab: Lab): string | undefined =>
     ? `${nameOf(how.lost.from, lab)} had received the earlier try too, and only the answer was lost`
     : undefined
 
-const ELECTION_RESULTS = { takeover: ', and won it', 'no majority': ', but it cannot reach a majority', open: '' }
+const ELECTION_RESULTS = {
+  takeover: ', and won it',
+  'later takeover': '. It won a later one',
+  'no majority': ', but it cannot reach a majority',
+  open: '',
+}
 
 const tellSilence = (effect: Extract<FaultEffect, { kind: 'silence' }>, lab: Lab): Sentences => {
-  const { lengthUs, reaction, result, obstacle } = effect
+  const { lengthUs, reaction, result, isPeerDown, obstacle } = effect
   const [node, peer] = [nameOf(effect.node, lab), nameOf(effect.peer, lab)]
   const reactions = {
     election: `, so it started an election${ELECTION_RESULTS[result]}`,
@@ -98,7 +103,7 @@ const tellSilence = (effect: Extract<FaultEffect, { kind: 'silence' }>, lab: Lab
   }
   return [
     `${node} had heard nothing from ${peer} for ${formatUs(lengthUs)}${reactions[reaction]}`,
-    obstacle.kind === 'dead'
+    obstacle.kind === 'dead' || isPeerDown
       ? undefined
       : `to ${node}, ${obstacle.kind === 'cut' ? 'a cut link' : 'a lost message'} looks just like a crash`,
   ]

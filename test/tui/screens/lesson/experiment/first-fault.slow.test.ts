@@ -125,12 +125,22 @@ it("plays on after a dropped heartbeat until the same sender's next one has arri
   expect(effect.how.next.handled.atUs).toBeLessThanOrEqual(state.run.session.nowUs)
 })
 
-it('does not give a missed write as the reason for a finding that the story has anyway', () => {
-  const { lines } = accountAfter('base/eventual-consistency', 'sync-by-sync', 'p')
-  expect(lines.slice(-2)).toEqual([
-    { kind: 'remark', text: 'That happens even without your cut.' },
-    { kind: 'event', text: expect.stringContaining("Alice's write has not reached London") },
-  ])
+it('does not blame a cut for a write that would not have arrived yet anyway', () => {
+  const { state, lines } = accountAfter('base/eventual-consistency', 'sync-by-sync', 'p')
+  expect(lines.at(-1).text).toBe('That happens even without your cut.')
+  expect(state.future.result.facts.map(({ effect }) => effect?.kind)).not.toContain('lacks')
+})
+
+it("tells the story's crash from the learner's cut, and does not say that it only looks like one", () => {
+  const { state, lines } = accountAfter('onward/raft', 'electing-a-leader', 'p')
+  expect(lines.map(({ text }) => text)).toContain('Paris dies (part of the story)')
+  const { effect } = state.future.result.facts.find(fact => fact.effect?.kind === 'silence')
+  expect(effect).toMatchObject({ obstacle: { kind: 'cut' }, isPeerDown: true })
+})
+
+it('does not say that the first of many elections was won', () => {
+  const { lines } = accountAfter('fallacies/bandwidth', 'small-messages-wait-too', 'k')
+  expect(lines.map(({ text }) => text).join()).toContain('so it started an election. It won a later one.')
 })
 
 it('tells a request that has no answer from one that would have been refused', () => {
