@@ -68,6 +68,10 @@ export const staleAnswerOf = (read: Operation, twin: Operation, comparison: Comp
   return lack && ![...visited].some(node => hasApplied(node, lack.write, read.invokedUs, run)) ? lack : undefined
 }
 
+/** The run is simulated past its rest, so an obstacle may be a message that the learner never sees. */
+const hasStruckBetween = (obstacle: OwnObstacle, fromUs: number, toUs: number): boolean =>
+  obstacle.kind === 'dead' || (fromUs <= obstacle.message.sentUs && obstacle.message.sentUs <= toUs)
+
 /** A write of a person has got its OK, but does not reach a running machine as it does in the unbroken run. */
 const missedWriteOf = (note: NodeNote, comparison: Comparison, restUs: number): readonly EffectFact[] => {
   const { run, isKilled, isSevered } = comparison
@@ -81,8 +85,8 @@ const missedWriteOf = (note: NodeNote, comparison: Comparison, restUs: number): 
   const { obstacle } = lack
   // The loss of the request itself needs no retelling.
   if (obstacle.kind !== 'dead' && obstacle.message.from === write.client) return []
-  // The write would not be there yet anyway, and no message that carries it has been lost.
-  if (event.atUs > restUs && obstacle.kind !== 'dead' && obstacle.message.sentUs < write.invokedUs) return []
+  // The write would not be there yet anyway, and no message that could have brought it has been lost.
+  if (event.atUs > restUs && !hasStruckBetween(obstacle, write.invokedUs, restUs)) return []
   const later = applicationOf(node, write, run)?.event
   const message = later && deliveriesIn(run).get(later.index)
   const isStillBroken = (us: number): boolean =>
@@ -161,7 +165,7 @@ export const missedStepOf = (comparison: Comparison, restUs: number, impact: Imp
   for (const { step, note } of missed.sort((a, b) => Number(a.isOfDead) - Number(b.isOfDead))) {
     const obstacle = obstacleOf(note)
     const index = indexAt(Math.min(restUs, note.event.atUs), run)
-    if (obstacle)
+    if (obstacle && hasStruckBetween(obstacle, 0, restUs))
       return effectAt(index, { kind: 'missed step', impact, step: lineOfEvents([step]), obstacle, breakage })
   }
   return undefined

@@ -75,7 +75,10 @@ it.each(sample(pages, 24))('the first fault of each list shows what it does, and
         `${what} is followed by a line`,
       )
       .not.toEqual([])
-    for (const { index, effect } of state.future.result.facts.filter(({ effect }) => effect?.how?.next))
+    const { facts, restUs } = state.future.result
+    for (const { effect } of facts.filter(({ effect }) => effect?.obstacle?.message))
+      expect.soft(effect.obstacle.message.sentUs, `${what} tells of no loss before it`).toBeLessThanOrEqual(restUs)
+    for (const { index, effect } of facts.filter(({ effect }) => effect?.how?.next))
       expect.soft(effect.how.next.handled.index, `${what} tells of no arrival before it`).toBeLessThanOrEqual(index)
   }
 })
