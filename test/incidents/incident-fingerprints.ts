@@ -8,6 +8,12 @@ const datesUpTo = (last, count) =>
 /** 1.2.0 counted bytes that never arrived, so the last figure of a network row with losses has been corrected. */
 const withoutCorrectedRate = ({ text, isAnomalous }) => (isAnomalous ? text.replace(/ +\d+\.\d$/, '') : text)
 
+/** 1.2.0 gave the same figures on the bank's charges in other words. */
+const inReleasedWords = sheet =>
+  sheet
+    .replace(/more than once for (\d+ payments?)/, '$1 again')
+    .replace(/once for (\d+) payments? that seemed to fail/, '$1 of the failed ones once')
+
 /** Takes the functions of either version, so that the same code records a release and checks today's sources. */
 export const fingerprintIncidents = ({ incidentOf, start, renderSheet, sources }) => {
   const identityOf = id => {
@@ -26,7 +32,7 @@ export const fingerprintIncidents = ({ incidentOf, start, renderSheet, sources }
     incidents: ids.map(id => ({
       id,
       cause: incidentOf(id).cause.label,
-      sheet: hashOf(renderSheet(incidentOf(id))),
+      sheet: hashOf(inReleasedWords(renderSheet(incidentOf(id)))),
       evidence: hashOf(evidenceOf(start(incidentOf(id)))),
     })),
   }
