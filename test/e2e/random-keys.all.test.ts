@@ -60,10 +60,10 @@ it('three thousand keys and fifty resizes: no crash, no stuck state, memory boun
     await terminal.runUntil(() => terminal.bytes > before)
   }
   terminal.resize(80, 24)
-  // Keys that come while the window is still too small do nothing, so escape is pressed until home is there. The arrow
-  // ends it without a timeout.
+  // Keys that come while the window is still too small do nothing, so escape is pressed until home is there. Unlike a
+  // lone ESC, this form of it needs no timeout, and cannot be taken for the alt of the next key.
   const isHome = (): boolean => {
-    terminal.send('\x1b\x1b[A')
+    terminal.send('\x1b[27u')
     // The screen lags behind the keys, so home counts only if it is drawn for this size, with its footer in row 24.
     return /^netsplit +learn distributed systems/.test(terminal.line(0).trim()) && terminal.line(23).includes('q quit')
   }

@@ -49,8 +49,7 @@ stops:
     remedy: Look addresses up again, and try the next one if you cannot connect.
     pages:
       - two-addresses-in-a-file
-      - page: ask-for-the-name
-        scene: DNS turns names into addresses.
+      - ask-for-the-name
       - a-shorter-memory
       - a-list-that-keeps-itself
       - your-turn

@@ -11,8 +11,7 @@ stops:
       - alice-pays
       - page: a-slow-answer
         scene: A lost answer got Alice charged twice.
-      - page: one-payment-one-number
-        scene: The shop retries when its timeout runs out.
+      - one-payment-one-number
       - your-turn
   - lesson: start/why-distribute
     pages:

@@ -58,7 +58,7 @@ const isMapStandingIn = ({ page, before, offer }) => {
 /** Most of the time goes into these, so they get a smaller sample. */
 const hasLongStory = ({ before }) => before.view.eventCount > 300
 
-const TROUBLE_SIGNS = { dead: /dead/, frozen: /frozen/, 'cut off': /cut off|┃/ }
+const TROUBLE_SIGNS = { dead: /dead|\bdown\b/, frozen: /frozen/, 'cut off': /cut off|partition|┃/ }
 
 /** A lab may end its scene with a freeze that is no part of the story. The learner's own is never excused. */
 const onlyEndsScene = ({ lab, story }, node) =>
@@ -118,7 +118,7 @@ const authorsLeftovers = ({ session, panels }) =>
   })
 
 /** A page draws the faults of its own keys in its author's words. */
-const OWN_TROUBLE_SIGNS = { dead: /dead|down|crash/, frozen: /frozen|hangs/, 'cut off': /cut|┃|╳/ }
+const OWN_TROUBLE_SIGNS = { dead: /dead|down|crash/, frozen: /frozen|hangs/, 'cut off': /cut|partition|┃|╳/ }
 
 const faultsAfterOwnKeys = (page, keys) => {
   const { session } = playKeys(keys, page.openingRun).run
