@@ -182,6 +182,13 @@ const attemptsInSight = (attempts: readonly Attempt[], page: PanelPageContext): 
     .filter(({ request, callerCrashedUs }) => !isCopy(request) && !(callerCrashedUs && isYou(page, request.from)))
     .map(({ lost: _, ...attempt }) => attempt)
 
+/** A what-if has no marks, so there the status has to tell of a cut. */
+const statusOfServer = (node: NodeId, run: RunView, page: PanelPageContext): string => {
+  const status = run.status(node)
+  if (status !== 'up') return status === 'paused' ? 'frozen' : status
+  return markOn([node], run, page) ? '' : (troubleLabelOf(run, node)?.text ?? '')
+}
+
 export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'layers'>, LayersState> = (
   definition,
   lab,
@@ -226,7 +233,6 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
       // Of the layers below the machine, one row of fog is enough.
       const shown = hasFog ? nodes.slice(0, nodes.findIndex(node => isYou(page, node)) + 2) : nodes
       const last = shown.at(-1)!
-      const status = last in run.world.nodes && !hasFog ? run.status(last) : 'up'
       const headingOf = (node: NodeId) => nameOfPart(page, node, { text: nameOf(node, run), tint: 'strong' })
       return {
         title: definition.title,
@@ -247,7 +253,7 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
             }),
             server: {
               name: headingOf(last),
-              status: status === 'up' ? '' : status === 'paused' ? 'frozen' : status,
+              status: last in run.world.nodes && !hasFog ? statusOfServer(last, run, page) : '',
               mark: markOn([last], run, page),
             },
             calls: hasFog
