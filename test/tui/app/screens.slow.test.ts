@@ -144,7 +144,7 @@ const never = (): never => {
 const plainRows = (trial: Trial): readonly string[] => trial.rows.map(stripVTControlCharacters)
 
 /** Any other ellipsis marks a text that was cut. */
-const OPEN_ENDED = /(What if|and also)…|… (page up|page down|enter) for/g
+const OPEN_ENDED = /(What if|and also)…|… (page up|page down|enter)/g
 
 const misfits = (trial: Trial): readonly string[] => {
   const { size, terminalSize } = trial.model
