@@ -80,9 +80,9 @@ it.runIf(sweepsAreWhole)('so does one in the sandbox, after a switch and with dr
     ['b', 'resumes'],
     ['s', 'starts'],
     ['w', 'resumes'],
-    ['d end down enter', 'starts'],
+    ['d end enter', 'starts'],
     ['w', 'resumes'],
-    ['d end down enter', 'resumes'],
+    ['d end enter', 'resumes'],
     ['w', 'resumes'],
   ])
   expect(plans[2].settings).not.toEqual(plans[1].settings)
