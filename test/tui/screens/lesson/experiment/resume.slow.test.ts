@@ -82,7 +82,7 @@ it.runIf(sweepsAreWhole)('so does one in the sandbox, after a switch and with dr
     ['w', 'resumes'],
     ['d end enter', 'starts'],
     ['w', 'resumes'],
-    ['d end enter', 'resumes'],
+    ['d end down enter', 'resumes'],
     ['w', 'resumes'],
   ])
   expect(plans[2].settings).not.toEqual(plans[1].settings)
