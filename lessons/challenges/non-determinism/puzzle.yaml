@@ -87,7 +87,7 @@ puzzle:
     - Lose Alice's reply, and bring the stock back to 5 before her retry.
     - Press w, d, r and b.
   why:
-    works: "The stock changed and came back to 5, so the retry passed the check again. This is called the ABA problem."
+    works: "The stock came back to 5, so the retry passed the check again. This is called the ABA problem."
     tempting: Losing the reply is not enough, because a retry that finds 4 is refused.
     production: Compare a version number, which never repeats. Give each sale an ID, so that the server recognises a retry.
     at: see duplicate-applied by alice
