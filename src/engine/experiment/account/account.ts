@@ -48,7 +48,7 @@ const isSamePassage = (a: Passage, b: Passage): boolean =>
 const toldPassages = new WeakMap<TimedAct | Baseline, Passage & { readonly told: readonly AccountLine[] }>()
 
 /** Under the learner's fault, one that the story makes would read as its consequence. */
-const withStorysFaultMarked = (entry: Entry, run: RunView): Entry => {
+const withFaultOfStoryMarked = (entry: Entry, run: RunView): Entry => {
   if (entry.kind !== 'line' || entry.line.kind !== 'action') return entry
   const cause = eventAt(entry.line.index, run)?.cause
   if (cause?.type !== 'act' || !['crash', 'cut', 'pause'].includes(cause.kind)) return entry
@@ -65,7 +65,7 @@ const tellPassage = (
   if (known && isSamePassage(known, passage)) return known.told
   const followsFault = 'kind' in owner && (owner.kind === 'fault' || owner.kind === 'drop')
   const told = fold(passage.lines, passage.facts, run).flatMap(entry =>
-    tellEntry(followsFault ? withStorysFaultMarked(entry, run) : entry, run, requestNameOf(entry, run, baseline)),
+    tellEntry(followsFault ? withFaultOfStoryMarked(entry, run) : entry, run, requestNameOf(entry, run, baseline)),
   )
   toldPassages.set(owner, { ...passage, told })
   return told

@@ -41,7 +41,9 @@ const parseNodeRange = (text: string): { stem: string; from: number; count: numb
 }
 
 export const whyRangeIsTooLong = (text: string): string | null =>
-  (parseNodeRange(text)?.count ?? 0) > MAX_NODES ? `the range ${text} is too long, because ${describeNodeLimit()}` : null
+  (parseNodeRange(text)?.count ?? 0) > MAX_NODES
+    ? `the range ${text} is too long, because ${describeNodeLimit()}`
+    : null
 
 /** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most `MAX_NODES` names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {

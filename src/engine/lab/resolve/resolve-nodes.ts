@@ -6,7 +6,7 @@ import type { LabNode, LabRole, ProtocolConfig, ProtocolRegistry } from '../defi
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LabDefinition, NodeDefinition } from '../definition/lab-schema.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import { MAX_NODES, scanAndResolveStaticNodeSet, scanNodeSet, describeNodeLimit } from '../language/node-set.ts'
+import { describeNodeLimit, MAX_NODES, scanAndResolveStaticNodeSet, scanNodeSet } from '../language/node-set.ts'
 import { Scanner } from '../language/scanner.ts'
 import { protocolsOfLabRole, resolveProtocolConfig } from './resolve-roles.ts'
 
