@@ -88,7 +88,7 @@ puzzle:
     - Press w, d, r and b.
   why:
     works: "The stock came back to 5, so the retry passed the check again. This is called the ABA problem."
-    tempting: Losing the reply is not enough, because a retry that finds 4 is refused.
+    tempting: If the retry finds 4, it is simply refused.
     production: Compare a version number, which never repeats. Give each sale an ID, so that the server recognises a retry.
     at: see duplicate-applied by alice
   solution: w@100 d@115 r@1000 b@2000

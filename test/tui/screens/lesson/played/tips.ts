@@ -25,7 +25,11 @@ export const testTips = (id, pages) =>
       const trial = new Trial(bundledCourse).openPage(id, page).press('t t t')
       const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
       const keys = wanderingKeys(trial.lesson, `${id} ${page}`)
-      for (const key of keys) arrive(pressOwnKey(trial, key))
+      for (const key of keys) {
+        arrive(pressOwnKey(trial, key))
+        // A fault that is refused leaves its list open.
+        if (trial.screen.state.list) trial.press('escape')
+      }
       const tips = []
       // The tips of a goal that takes faults are only written, and lead to its solution.
       if (gameOf(trial.lesson).goal.takesFaults) {
