@@ -89,7 +89,7 @@ puzzle:
   why:
     works: "The stock came back to 5, so the retry passed the check again. This is called the ABA problem."
     tempting: If the retry finds 4, it is simply refused.
-    production: Compare a version number, which never repeats. Give each sale an ID, so that the server recognises a retry.
+    production: Compare a version number, which never repeats. And give each sale an ID, to recognise a retry.
     at: see duplicate-applied by alice
   solution: w@100 d@115 r@1000 b@2000
   wrong:
